@@ -79,7 +79,7 @@ public final class Exchange
             @Override
             void execute(final Exchange of, final Participant participant, final Connection connection)
             {
-                of.trading.orderEntry.onCancel(of.frame, participant, connection, of.answer);
+                of.trading.cancels.onCancel(of.frame, participant, connection, of.answer);
             }
         },
         REPLACE
@@ -87,7 +87,7 @@ public final class Exchange
             @Override
             void execute(final Exchange of, final Participant participant, final Connection connection)
             {
-                of.trading.orderEntry.onReplace(of.frame, participant, connection, of.answer);
+                of.trading.replaces.onReplace(of.frame, participant, connection, of.answer);
             }
         };
 
@@ -125,7 +125,7 @@ public final class Exchange
         queries = new Queries(venue, output, replies);
         shards = new ShardAdapter(venue, output, events, replies, admin);
         debtors = venue.accounts().debtors();
-        absence = new Absence(venue, output, shards::onNews, calendars::onCaughtUp);
+        absence = new Absence(venue, output, shards::onNews, shards::onCaughtUp);
         worthWarnings = new WorthWarnings(venue, events, new WorthLimitNearEncoder());
         replies.countShardsBy(venue.shards()::count);
         snapshotWriter = new SnapshotWriter(venue, trading.massCancels(), indicatives);
@@ -391,15 +391,9 @@ public final class Exchange
     private void onCommand(final long sessionId, final Session session, final DirectBuffer buffer)
     {
         final long clientSeq = frame.firstField();
-        final Participant participant = null == session ? null : venue.participants().get(session.participantId());
         final Connection connection = null == session ? null : session.connection();
         final long expected = null == connection ? 0 : connection.outcomes().last() + 1;
-        final RejectReason reason = RejectReason.NONE != frame.reason() ? frame.reason() :
-            null == participant ? RejectReason.UNKNOWN_PARTICIPANT :
-            null == connection ? RejectReason.NOT_RESUMED :
-            session.isFenced() ? RejectReason.SESSION_FENCED :
-            clientSeq < connection.outcomes().first() ? RejectReason.CLIENT_SEQ_TOO_OLD :
-            clientSeq > expected ? RejectReason.CLIENT_SEQ_GAP : RejectReason.NONE;
+        final RejectReason reason = checkSequence(session, clientSeq, expected);
         if (RejectReason.NONE != reason)
         {
             // A reply must not overtake the reports of the batch's earlier commands.
@@ -418,6 +412,31 @@ public final class Exchange
         }
     }
 
+    private RejectReason checkSequence(final Session session, final long clientSeq, final long expectedSeq)
+    {
+        if (RejectReason.NONE != frame.reason())
+        {
+            return frame.reason();
+        }
+        if (null == session || null == venue.participants().get(session.participantId()))
+        {
+            return RejectReason.UNKNOWN_PARTICIPANT;
+        }
+        if (null == session.connection())
+        {
+            return RejectReason.NOT_RESUMED;
+        }
+        if (session.isFenced())
+        {
+            return RejectReason.SESSION_FENCED;
+        }
+        if (clientSeq < session.connection().outcomes().first())
+        {
+            return RejectReason.CLIENT_SEQ_TOO_OLD;
+        }
+        return clientSeq > expectedSeq ? RejectReason.CLIENT_SEQ_GAP : RejectReason.NONE;
+    }
+
     private void onNextCommand(final Session session, final DirectBuffer buffer)
     {
         final Connection connection = session.connection();
@@ -432,13 +451,18 @@ public final class Exchange
         }
         connection.outcomes().add(answer.resultId, answer.eventSeq, answer.reason.value());
         output.onCommandResult(InboundMessage.Kind.ADMIN == frame.kind(), frame.templateId(), answer.reason);
-        finishInput();
+        if (venue.dueWork().isDue())
+        {
+            finishInput();
+        }
     }
 
-    // A bracket's exit comes first, as it needs what its entry has brought in.
+    // Does the work that had to wait until the end of an input. A bracket's exit comes first, as it needs what its
+    // entry has brought in before a debt takes that.
     private void finishInput()
     {
-        trading.orderEntry.placeExits();
+        venue.dueWork().clear();
+        trading.exits.placeDue();
         if (debtors.hasFreed())
         {
             admin.collectDebts();
@@ -478,6 +502,8 @@ public final class Exchange
             trading.massCancels().start();
             shards.onNews();
             absence.poll();
+            // These commands are rare, so their handlers need not say whether they have left work.
+            venue.dueWork().mark();
             return;
         }
         if (!Roles.mayTrade(participant.role()) ||
@@ -493,7 +519,7 @@ public final class Exchange
         }
         switch (frame.templateId())
         {
-            case MassCancelRequestDecoder.TEMPLATE_ID -> trading.orderEntry.onMassCancel(
+            case MassCancelRequestDecoder.TEMPLATE_ID -> trading.cancels.onMassCancel(
                 frame.decode(massCancel), participant.participantId(), connection, answer);
             case SetCancelOnDisconnectDecoder.TEMPLATE_ID -> connections.onSetCancelOnDisconnect(
                 frame.decode(cancelOnDisconnect), connection, answer);

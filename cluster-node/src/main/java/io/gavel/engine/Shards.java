@@ -4,6 +4,7 @@ import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.instrument.Instruments;
+import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.StopFunds;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
@@ -29,6 +30,8 @@ public final class Shards
 
     public final CopyLog copies = new CopyLog();
     public final StopFunds stopFunds = new StopFunds();
+    /** The last ones, oldest first. They also mean the orders that were waiting for funds. */
+    public final List<MassCancel> recentMassCancels = new ArrayList<>();
     /** The assets whose homes are to get all positions at the end of this input. */
     public final IntHashSet untoldAssetIds = new IntHashSet();
     /** Of the newest halts and kill switches that this shard has taken from clients, beside their copies. */

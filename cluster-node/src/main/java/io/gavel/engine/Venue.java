@@ -5,6 +5,7 @@ import io.gavel.engine.account.Assets;
 import io.gavel.engine.account.CorporateAction;
 import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.RequestKeys;
+import io.gavel.engine.admin.ShardAdapter;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.capacity.ConnectionRoom;
@@ -26,71 +27,191 @@ import io.gavel.venue.Feature;
 import io.gavel.venue.LimitShare;
 
 import java.util.List;
-import java.util.function.BooleanSupplier;
 
-/**
- * The whole state, by noun. Everything here is in the snapshot, or follows from what is.
- *
- * @param pool   slots of the orders, and their places in the books.
- * @param orders what is known of each order, by slot.
- * @param trades those that can be busted.
- */
-public record Venue(
-    Behaviour behaviour, Assets assets, OrderPool pool, Instruments instruments, Participants participants,
-    Accounts accounts, Orders orders, Sessions sessions, Markets markets, LimitTable accountLimits,
-    LimitTable participantLimits, Exposures accountExposures, Exposures participantExposures, KillSwitches killSwitches,
-    FeeSchedule fees, RequestKeys requestKeys, TradeHistory trades, Timers timers, Lineage lineage, Counts counts)
+/** The whole state, by noun. Everything here is in the snapshot, or follows from what is. */
+public final class Venue
 {
-    /** Time and numbers. */
-    static final class Counts
+    private final Behaviour behaviour;
+    private final Assets assets = new Assets();
+    private final OrderPool pool = new OrderPool(Limits.ORDERS_MAX);
+    private final Instruments instruments;
+    private final Participants participants = new Participants();
+    private final Accounts accounts = new Accounts(assets.ids(), participants.ids());
+    private final Orders orders = new Orders(participants.ids());
+    private final Sessions sessions = new Sessions();
+    private final Markets markets = new Markets();
+    private final LimitTable accountLimits = new LimitTable(accounts.ids(), this::mayTakeTurns);
+    private final LimitTable participantLimits = new LimitTable(participants.ids(), this::mayTakeTurns);
+    private final Exposures accountExposures = new Exposures();
+    private final Exposures participantExposures = new Exposures();
+    private final WorthLimits accountWorth;
+    private final WorthLimits participantWorth;
+    private final KillSwitches killSwitches = new KillSwitches();
+    private final FeeSchedule fees = new FeeSchedule(participants.ids());
+    private final RequestKeys requestKeys = new RequestKeys();
+    private final TradeHistory trades;
+    private final Timers timers = new Timers();
+    private final Lineage lineage;
+    private final Capacity capacity = new Capacity();
+    private final Custody custody = new Custody((id) -> participants.get(id).hashSalt(), participants.ids()::index);
+    private final CorporateAction corporateAction = new CorporateAction();
+    private final Shards shards = new Shards(pool, killSwitches, custody);
+    private final OtherClusters otherClusters;
+    private final DueWork dueWork = new DueWork();
+
+    private boolean isWorthWarningDue;
+    private long timeNs;
+    private long previousTimeNs;
+    private long eventSeq;
+    private long matchId;
+    private long malformed;
+    private int day = 1;
+    private int tradingDate;
+
+    private Venue(final int behaviourVersionMax)
     {
-        private final Capacity capacity = new Capacity();
-        private Shards shards;
-        private Custody custody;
-        private WorthLimits accountWorth;
-        private WorthLimits participantWorth;
-        private boolean isWorthWarningDue;
-        private final CorporateAction corporateAction = new CorporateAction();
-        private long timeNs;
-        private long previousTimeNs;
-        private long eventSeq;
-        private long matchId;
-        private long malformed;
-        private int day = 1;
-        private int tradingDate;
+        behaviour = new Behaviour(behaviourVersionMax);
+        instruments = new Instruments(assets, pool, orders);
+        lineage = new Lineage(behaviour, pool, this::timeNs);
+        trades = new TradeHistory((number) -> lineage.trades().id(number));
+        accountWorth = new WorthLimits(this, Scope.ACCOUNT);
+        participantWorth = new WorthLimits(this, Scope.PARTICIPANT);
+        otherClusters = ShardAdapter.rulesOf(this);
+
+        accounts.debtors().afterFreed(dueWork::mark);
+        behaviour.afterSchemaChange(this::shareLimits);
+        behaviour.afterSchemaChange(this::raiseBounds);
+        shards.afterCountChange = this::shareLimits;
+        shards.backlog = new Backlog(this);
+        shards.copies.backlogCursor = shards.backlog::cursor;
+        shards.copies.historyBytesMax = shards.backlog::historyBytesMax;
     }
 
     static Venue empty(final int behaviourVersionMax)
     {
-        final Assets assets = new Assets();
-        final OrderPool pool = new OrderPool(Limits.ORDERS_MAX);
-        final Behaviour behaviour = new Behaviour(behaviourVersionMax);
-        final Counts counts = new Counts();
-        final Lineage lineage = new Lineage(behaviour, pool, () -> counts.timeNs);
-        final KillSwitches killSwitches = new KillSwitches();
-        final Participants participants = new Participants();
-        final Accounts accounts = new Accounts(assets.ids(), participants.ids());
-        final Orders orders = new Orders(participants.ids());
-        counts.custody = new Custody((id) -> participants.get(id).hashSalt(), participants.ids()::index);
-        counts.shards = new Shards(pool, killSwitches, counts.custody);
-        // A sandbox's clock stands still, so a turn would never come.
-        final BooleanSupplier mayTakeTurns = () -> counts.shards.hasPulse && behaviour.has(Feature.STRICT_SHARES);
+        return new Venue(behaviourVersionMax);
+    }
 
-        final Venue venue = new Venue(behaviour, assets, pool, new Instruments(assets, pool, orders),
-            participants, accounts, orders, new Sessions(), new Markets(),
-            new LimitTable(accounts.ids(), mayTakeTurns), new LimitTable(participants.ids(), mayTakeTurns),
-            new Exposures(), new Exposures(), killSwitches, new FeeSchedule(participants.ids()),
-            new RequestKeys(), new TradeHistory(number -> lineage.trades().id(number)), new Timers(), lineage, counts);
-        counts.accountWorth = new WorthLimits(venue, Scope.ACCOUNT);
-        counts.participantWorth = new WorthLimits(venue, Scope.PARTICIPANT);
-        behaviour.afterSchemaChange(venue::shareLimits);
-        behaviour.afterSchemaChange(venue::raiseBounds);
-        counts.shards.afterCountChange = venue::shareLimits;
-        counts.shards.backlog = new Backlog(venue);
-        counts.shards.copies.backlogCursor = counts.shards.backlog::cursor;
-        counts.shards.copies.historyBytesMax = counts.shards.backlog::historyBytesMax;
+    /** Which rules are in force. */
+    public Behaviour behaviour()
+    {
+        return behaviour;
+    }
 
-        return venue;
+    public Assets assets()
+    {
+        return assets;
+    }
+
+    /** The slots of the orders, and their places in the books. */
+    public OrderPool pool()
+    {
+        return pool;
+    }
+
+    public Instruments instruments()
+    {
+        return instruments;
+    }
+
+    public Participants participants()
+    {
+        return participants;
+    }
+
+    /** The accounts, with their balances. */
+    public Accounts accounts()
+    {
+        return accounts;
+    }
+
+    /** What is known of each order, by its slot. */
+    public Orders orders()
+    {
+        return orders;
+    }
+
+    public Sessions sessions()
+    {
+        return sessions;
+    }
+
+    /** The groups of instruments, with their calendars and phases. */
+    public Markets markets()
+    {
+        return markets;
+    }
+
+    public LimitTable accountLimits()
+    {
+        return accountLimits;
+    }
+
+    public LimitTable participantLimits()
+    {
+        return participantLimits;
+    }
+
+    /** What each account has open and has traded today, by instrument. */
+    public Exposures accountExposures()
+    {
+        return accountExposures;
+    }
+
+    /** The same for each participant. */
+    public Exposures participantExposures()
+    {
+        return participantExposures;
+    }
+
+    public KillSwitches killSwitches()
+    {
+        return killSwitches;
+    }
+
+    public FeeSchedule fees()
+    {
+        return fees;
+    }
+
+    /** The keys of operators' requests that were done. */
+    public RequestKeys requestKeys()
+    {
+        return requestKeys;
+    }
+
+    /** The trades that can still be busted. */
+    public TradeHistory trades()
+    {
+        return trades;
+    }
+
+    public Timers timers()
+    {
+        return timers;
+    }
+
+    /** The venue's id, and its restores. */
+    public Lineage lineage()
+    {
+        return lineage;
+    }
+
+    /** What the rules of trading ask about the rest of a venue that has several clusters. */
+    public OtherClusters otherClusters()
+    {
+        return otherClusters;
+    }
+
+    public DueWork dueWork()
+    {
+        return dueWork;
+    }
+
+    // A sandbox's clock stands still, so a shard's turn at a shared order rate would never come.
+    private boolean mayTakeTurns()
+    {
+        return shards.hasPulse && behaviour.has(Feature.STRICT_SHARES);
     }
 
     /** Whether traders' money has to stay where it is, as this shard may have missed a kill switch. */
@@ -144,41 +265,45 @@ public record Venue(
     /** The memory that the state may take, and takes. */
     public Capacity capacity()
     {
-        return counts.capacity;
+        return capacity;
     }
 
     /** The map of shards, which is empty where the venue has none. */
     public Shards shards()
     {
-        return counts.shards;
+        return shards;
     }
 
     public WorthLimits worthLimits(final Scope scope)
     {
-        return Scope.ACCOUNT == scope ? counts.accountWorth : counts.participantWorth;
+        return Scope.ACCOUNT == scope ? accountWorth : participantWorth;
     }
 
     /** Whether this input may have brought the use of a worth limit near its end. */
     boolean isWorthWarningDue()
     {
-        return counts.isWorthWarningDue;
+        return isWorthWarningDue;
     }
 
     public void worthWarningDue(final boolean isDue)
     {
-        counts.isWorthWarningDue = isDue;
+        isWorthWarningDue = isDue;
+        if (isDue)
+        {
+            dueWork.mark();
+        }
     }
 
     /** Deposits and withdrawals through custodians. */
     public Custody custody()
     {
-        return counts.custody;
+        return custody;
     }
 
     /** The newest corporate action, which may be under way. */
     public CorporateAction corporateAction()
     {
-        return counts.corporateAction;
+        return corporateAction;
     }
 
     /** Whether a slot has an order, which between commands means that it is in a book: else it is free or retired. */
@@ -196,9 +321,13 @@ public record Venue(
     /** The request keys of a trader, or those that a constant such as {@link RequestKeys#OF_OPERATORS} names. */
     public RequestKeys requestKeys(final int participantId)
     {
-        return RequestKeys.OF_OPERATORS == participantId ? requestKeys :
-            RequestKeys.OF_MOVES == participantId ? shards().movedKeys :
-            RequestKeys.OF_STOPS == participantId ? shards().stopKeys : participants.get(participantId).requestKeys();
+        return switch (participantId)
+        {
+            case RequestKeys.OF_OPERATORS -> requestKeys;
+            case RequestKeys.OF_MOVES -> shards.movedKeys;
+            case RequestKeys.OF_STOPS -> shards.stopKeys;
+            default -> participants.get(participantId).requestKeys();
+        };
     }
 
     /** The same, for who adds a key now. */
@@ -210,13 +339,13 @@ public record Venue(
     /** The number of the day, which the day's limits count by: from 1. */
     public int day()
     {
-        return counts.day;
+        return day;
     }
 
     /** The newest date that a calendar has begun: days since 1970-01-01, 0 before the first. */
     public int tradingDate()
     {
-        return counts.tradingDate;
+        return tradingDate;
     }
 
     /** A new day begins, on a date in days since 1970-01-01: what was traded and used before counts no more. */
@@ -229,7 +358,7 @@ public record Venue(
 
     public void tradingDate(final int date)
     {
-        counts.tradingDate = date;
+        tradingDate = date;
     }
 
     /** On a share's home shard: whether some of it is elsewhere, as when it pays another asset's dividend. */
@@ -256,8 +385,8 @@ public record Venue(
     /** Puts the day back as a snapshot has it, before what belongs to it. */
     public void restoreDay(final int number, final int date)
     {
-        counts.day = number;
-        counts.tradingDate = date;
+        day = number;
+        tradingDate = date;
         accountExposures.beginDay(number);
         participantExposures.beginDay(number);
     }
@@ -265,13 +394,13 @@ public record Venue(
     /** Log time, which never goes back. */
     public long timeNs()
     {
-        return counts.timeNs;
+        return timeNs;
     }
 
     /** Log time before the input that is being handled. */
     public long previousTimeNs()
     {
-        return counts.previousTimeNs;
+        return previousTimeNs;
     }
 
     /** An input begins. Time moves on; one that is earlier than what was seen is ignored. */
@@ -282,57 +411,57 @@ public record Venue(
 
     void advanceTime(final long nowNs, final boolean isOrderCommand)
     {
-        counts.previousTimeNs = counts.timeNs;
-        counts.timeNs = Math.max(counts.timeNs, nowNs);
+        previousTimeNs = timeNs;
+        timeNs = Math.max(timeNs, nowNs);
         if (isOrderCommand)
         {
-            counts.capacity.beginOrderCommand(this);
+            capacity.beginOrderCommand(this);
         }
         else
         {
-            counts.capacity.beginInput(this);
+            capacity.beginInput(this);
         }
     }
 
     /** The last event's number: 0 before the first. */
     public long eventSeq()
     {
-        return counts.eventSeq;
+        return eventSeq;
     }
 
     public long nextEventSeq()
     {
-        return ++counts.eventSeq;
+        return ++eventSeq;
     }
 
     /** The last trade's number: 0 before the first. */
     public long matchId()
     {
-        return counts.matchId;
+        return matchId;
     }
 
     public long nextMatchId()
     {
-        return ++counts.matchId;
+        return ++matchId;
     }
 
     public long malformedCount()
     {
-        return counts.malformed;
+        return malformed;
     }
 
     void addMalformed()
     {
-        counts.malformed++;
+        malformed++;
     }
 
     /** Puts the numbers back as a snapshot has them: of log time, events, trades, and messages that are malformed. */
     public void restore(final long time, final long seq, final long match, final long malformed)
     {
-        counts.timeNs = time;
-        counts.previousTimeNs = time;
-        counts.eventSeq = seq;
-        counts.matchId = match;
-        counts.malformed = malformed;
+        timeNs = time;
+        previousTimeNs = time;
+        eventSeq = seq;
+        matchId = match;
+        this.malformed = malformed;
     }
 }

@@ -74,6 +74,13 @@ class EngineArchitectureTest
         .should().dependOnClassesThat().resideInAnyPackage("io.gavel.engine.account", "io.gavel.engine.order",
             "io.gavel.engine.participant", "io.gavel.engine.session", "io.gavel.engine.event");
 
+    // They ask OtherClusters instead.
+    private static final ArchRule SHOULD_TRADE_WITHOUT_KNOWING_OF_SHARDS = noClasses()
+        .that().resideInAnyPackage(
+            "io.gavel.engine.book", "io.gavel.engine.order", "io.gavel.engine.risk", "io.gavel.engine.market")
+        .should().dependOnClassesThat().resideInAPackage("io.gavel.engine.shard")
+        .orShould().dependOnClassesThat().belongToAnyOf(Shards.class, Peer.class);
+
     @Test
     void shouldLookAtTheWholeEngine()
     {
@@ -120,5 +127,11 @@ class EngineArchitectureTest
     void shouldNotLetTheBookKnowWhoTrades()
     {
         SHOULD_NOT_LET_THE_BOOK_KNOW_WHO_TRADES.check(ENGINE);
+    }
+
+    @Test
+    void shouldTradeWithoutKnowingOfShards()
+    {
+        SHOULD_TRADE_WITHOUT_KNOWING_OF_SHARDS.check(ENGINE);
     }
 }

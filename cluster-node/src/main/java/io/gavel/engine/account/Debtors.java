@@ -37,6 +37,7 @@ public final class Debtors
     // Rows of the ledger. Invariant: empty between two inputs of the engine.
     private final IntArrayQueue freedRows = new IntArrayQueue(Ledger.NIL);
     private int count;
+    private Runnable afterFreed = () -> {};
 
     Debtors(final Accounts accounts, final Funds funds)
     {
@@ -182,7 +183,14 @@ public final class Debtors
         if (accountIds.containsKey(key) || elsewhere.containsKey(key))
         {
             freedRows.addInt(row);
+            afterFreed.run();
         }
+    }
+
+    /** Has a task run whenever such a row is noted. */
+    public void afterFreed(final Runnable task)
+    {
+        afterFreed = task;
     }
 
     /** Takes the oldest such row; {@link Ledger#NIL} where none is left. */

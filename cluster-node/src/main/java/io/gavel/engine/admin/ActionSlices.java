@@ -67,7 +67,7 @@ final class ActionSlices
                 .instrument(instrument.instrumentId()).because(ExecType.CANCELED, CancelReason.CORPORATE_ACTION));
         }
         // An entry may have expired on the way. Its exit has the old prices, and must meet the action.
-        trading.orderEntry.placeExits();
+        trading.exits.placeDue();
     }
 
     /** Holds the payer's cash and keeps rows of the ledger free, until the action ends. */

@@ -24,6 +24,7 @@ import io.gavel.engine.session.Answer;
 import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.shard.Arrivals;
+import io.gavel.engine.shard.Reopening;
 import io.gavel.engine.shard.ShardCommands;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
@@ -68,6 +69,7 @@ public final class AdminAdapter
     private final ClusterCommands cluster;
     private final CapacityCommands capacity;
     private final ShardCommands shards;
+    private final Reopening reopening;
 
     /** Admin commands over a venue; the output takes credentials, and what is wanted of the cluster. */
     public AdminAdapter(
@@ -101,7 +103,8 @@ public final class AdminAdapter
         final OwedShares owedShares = new OwedShares(context, bookings);
         actionSlices = new ActionSlices(context, output, trading, phases, owedShares);
         actions = new ActionCommands(context, ledger, capacity, actionSlices, owedShares);
-        shards = new ShardCommands(context, listings, this::dispatch, phases::onReconciled);
+        reopening = new Reopening(venue, phases, calendars);
+        shards = new ShardCommands(context, listings, this::dispatch, reopening::onReconciled);
     }
 
     /** Executes a command that was found whole. */
@@ -146,6 +149,18 @@ public final class AdminAdapter
     public void collectDebts()
     {
         debts.collectFreed();
+    }
+
+    // Every shard gets the command, and only the one that it names takes the timers.
+    private void onTakeOverTimers(final TakeOverTimersDecoder command)
+    {
+        final boolean isForThisShard = command.shardId() == context.venue.shards().ownId;
+        context.answer(0, isForThisShard ? connections.takeOver(command) : RejectReason.NONE);
+    }
+
+    Reopening reopening()
+    {
+        return reopening;
     }
 
     ShardCommands shardCommands()
@@ -237,8 +252,7 @@ public final class AdminAdapter
             case TAKE_OVER_IDS -> call(new Arrivals(context)::onIds, new TakeOverIdsDecoder());
             case TAKE_OVER_REQUEST -> call(new Arrivals(context)::onRequest, new TakeOverRequestDecoder());
             case TAKE_OVER_HISTORY -> call(new Arrivals(context)::onHistory, new TakeOverHistoryDecoder());
-            case TAKE_OVER_TIMERS ->
-                call((timers) -> context.answer(0, connections.takeOver(timers)), new TakeOverTimersDecoder());
+            case TAKE_OVER_TIMERS -> call(this::onTakeOverTimers, new TakeOverTimersDecoder());
             case SET_LAST_PRICE -> call(listings::onSetLastPrice, new SetLastPriceDecoder());
         };
     }

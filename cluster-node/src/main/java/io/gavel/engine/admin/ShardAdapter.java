@@ -1,6 +1,7 @@
 package io.gavel.engine.admin;
 
 import io.gavel.engine.EngineOutput;
+import io.gavel.engine.OtherClusters;
 import io.gavel.engine.Venue;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.participant.Participant;
@@ -8,7 +9,9 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;
 import io.gavel.engine.shard.Positions;
+import io.gavel.engine.shard.Reopening;
 import io.gavel.engine.shard.ShardMessages;
+import io.gavel.engine.shard.ShardRules;
 import io.gavel.schema.*;
 import io.gavel.venue.Feature;
 import io.gavel.venue.Roles;
@@ -20,6 +23,7 @@ public final class ShardAdapter
     private final SessionReplies rejections;
     private final ShardMessages messages;
     private final Positions positions;
+    private final Reopening reopening;
 
     public ShardAdapter(
         final Venue venue, final EngineOutput output, final EventEncoder events, final SessionReplies rejections,
@@ -29,14 +33,24 @@ public final class ShardAdapter
         this.rejections = rejections;
         messages = new ShardMessages(venue, output, events, admin.shardCommands());
         positions = new Positions(venue);
+        reopening = admin.reopening();
+    }
+
+    /** The answers to what the rest of the engine asks about shards. */
+    public static OtherClusters rulesOf(final Venue venue)
+    {
+        return new ShardRules(venue);
     }
 
     public static boolean takes(final int templateId)
     {
-        return templateId >= ShardMapQueryDecoder.TEMPLATE_ID && templateId <= ReceiveVolumesDecoder.TEMPLATE_ID ||
-            ClOrdIdQueryDecoder.TEMPLATE_ID == templateId ||
-            DebtQueryDecoder.TEMPLATE_ID == templateId || ReceiveDebtsDecoder.TEMPLATE_ID == templateId ||
-            EventsReadDecoder.TEMPLATE_ID == templateId;
+        return switch (templateId)
+        {
+            case ClOrdIdQueryDecoder.TEMPLATE_ID, DebtQueryDecoder.TEMPLATE_ID, ReceiveDebtsDecoder.TEMPLATE_ID,
+                EventsReadDecoder.TEMPLATE_ID -> true;
+            default ->
+                templateId >= ShardMapQueryDecoder.TEMPLATE_ID && templateId <= ReceiveVolumesDecoder.TEMPLATE_ID;
+        };
     }
 
     /** A message that was found whole, of a session that is open. */
@@ -75,6 +89,12 @@ public final class ShardAdapter
     public void onSessionClosed(final long sessionId)
     {
         messages.onSessionClosed(sessionId);
+    }
+
+    /** This shard was behind, and has all halts and kill switches now. */
+    public void onCaughtUp()
+    {
+        reopening.onCaughtUp();
     }
 
     /** This shard begins an epoch with its next event. */

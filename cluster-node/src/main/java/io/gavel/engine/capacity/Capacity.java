@@ -176,11 +176,9 @@ public final class Capacity
         note(Table.CL_ORD_IDS, otherIdBytes + venue.participants().idBlocks().bytes(),
             otherIdBytes + venue.participants().idBlocks().peakBytes());
         final long debts = venue.behaviour().has(Feature.SHARED_DEBTS) ? venue.accounts().debtors().count() : 0;
-        final long stopLinks = venue.shards().isSharded() && venue.behaviour().has(Feature.COUNTED_STOPS) ?
-            venue.accounts().balances().usedRows() + 2L * venue.pool().slotCount() : 0;
         note(Table.BALANCES, (long)venue.accounts().balances().usedRows() * Table.BALANCE_BYTES +
             (long)venue.accounts().funds().rowCount() * Table.FUNDS_BYTES + debts * Table.DEBT_BYTES +
-            stopLinks * Table.STOP_LINK_BYTES, 0);
+            venue.otherClusters().stopTrackingBytes(), 0);
         note(Table.CONNECTIONS, connectionBytes, 0);
         note(Table.REFERENCE_DATA, referenceBytes(venue), 0);
         isTight = 0 != bytes && (isTight || isTight(usedBytes, bytes));
@@ -205,9 +203,8 @@ public final class Capacity
             participantBytes(venue) +
             (long)venue.participants().idsWithTerms().count() * Table.PARTICIPANT_TERMS_BYTES +
             (long)venue.accounts().count() * Table.ACCOUNT_BYTES +
-            (long)venue.shards().movedKeys.count() * Table.REQUEST_KEY_BYTES +
             (long)venue.accounts().identityChecks().count() * Table.IDENTITY_CHECK_BYTES +
-            (long)venue.shards().controls.all.count() * Table.CONTROL_BYTES + venue.shards().backlog.bytes() +
+            venue.otherClusters().sharedStateBytes() +
             ((long)venue.accountLimits().rowCount() + venue.participantLimits().rowCount()) * Table.LIMIT_BYTES +
             keyBytes(venue) + requestKeys * Table.REQUEST_KEY_BYTES +
             (0 == venue.fees().tiers().assetId() ? 0 : volumesBytes(venue)) +

@@ -11,7 +11,6 @@ import io.gavel.engine.order.Trading;
 import io.gavel.schema.DayRolledEncoder;
 import io.gavel.schema.PhaseReason;
 import io.gavel.schema.TradingPhase;
-import io.gavel.venue.Feature;
 
 import java.util.List;
 
@@ -89,8 +88,7 @@ public final class Calendars
         final long nextChangeNs = calendar.nextChangeNs(nowNs);
         final int before = group.tradingDate();
         final int date = calendar.tradingDateAt(nowNs);
-        final boolean mayAwaitClose = TradingPhase.POST_CLOSE == group.phase() && venue.shards().isRestored() &&
-            venue.behaviour().has(Feature.LATE_CLOSE);
+        final boolean mayAwaitClose = TradingPhase.POST_CLOSE == group.phase() && venue.otherClusters().delaysClose();
         if (0 != before && date != before && (!Group.isClosed(group.phase()) || mayAwaitClose))
         {
             change(new Group(group.groupId(), calendar, TradingPhase.POST_CLOSE, before, nextChangeNs));
@@ -193,17 +191,16 @@ public final class Calendars
         step();
     }
 
-    /** A shard that was behind takes the steps that have waited, now that it knows who may trade. */
-    public void onCaughtUp()
+    /** Takes the steps that have waited while this cluster was behind the others. */
+    public void takeWaitingSteps()
     {
         step();
         onStepTimer();
-        phases.onCaughtUp();
     }
 
     private void resume()
     {
-        if (venue.shards().isBehind())
+        if (venue.otherClusters().isBehind())
         {
             return;
         }
@@ -219,7 +216,7 @@ public final class Calendars
 
     private void step()
     {
-        if (venue.shards().isBehind())
+        if (venue.otherClusters().isBehind())
         {
             return;
         }

@@ -9,7 +9,6 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.order.Trading;
 import io.gavel.schema.*;
-import io.gavel.venue.Feature;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -67,17 +66,10 @@ public final class Phases implements Trading.Pauses
             return;
         }
         final TradingPhase before = state.phase();
-        final boolean mayTrade = TradingPhase.CONTINUOUS == target || TradingPhase.CLOSING_AUCTION == before;
-        final boolean isHalted = state.isHalted || venue.markets().isHalted(instrument.instrumentId()) ||
-            venue.corporateAction().freezes(instrument) || venue.shards().isArriving(instrument.baseAssetId()) ||
-            venue.shards().isBehind() && mayTrade ||
-            venue.shards().isRestored() && venue.behaviour().has(Feature.CONTROLLED_MATCHING);
-        final TradingPhase phase = isHalted ? TradingPhase.HALTED : target;
+        final TradingPhase phase = isHalted(instrument, target) ? TradingPhase.HALTED : target;
         final boolean isDayToTell = !awaitsClose(instrument, target, reason) && followDay(instrument, target);
         final boolean isChange = phase != before || phase == TradingPhase.VOLATILITY_AUCTION;
-        final boolean isUncrossing = isChange && (TradingPhase.CONTINUOUS == phase &&
-            (state.isCollecting() || instrument.book().isCrossed()) ||
-            TradingPhase.CLOSING_AUCTION == before && Group.isClosed(phase));
+        final boolean isUncrossing = isChange && endsAuction(instrument, phase);
         if (isUncrossing)
         {
             trading.uncross(instrument, before);
@@ -88,7 +80,7 @@ public final class Phases implements Trading.Pauses
             change(instrument, phase, reason, TradingPhase.HALTED == phase ? 0 : untilNs);
             if (isAuctionOver)
             {
-                trading.massCancels().onAuctionOver(instrument.instrumentId(), before, phase);
+                venue.otherClusters().onAuctionOver(instrument, before, phase);
             }
         }
         if (isUncrossing || isDayToTell)
@@ -101,51 +93,31 @@ public final class Phases implements Trading.Pauses
         }
     }
 
-    // The day and its orders last until the shard is reconciled, or until the calendar's next phase.
+    private boolean isHalted(final Instrument instrument, final TradingPhase target)
+    {
+        return instrument.trading().isHalted || venue.markets().isHalted(instrument.instrumentId()) ||
+            venue.corporateAction().freezes(instrument) || venue.otherClusters().halts(instrument, target);
+    }
+
+    // Whether the orders that were collected have to trade before the instrument enters a phase.
+    private static boolean endsAuction(final Instrument instrument, final TradingPhase next)
+    {
+        final TradingState state = instrument.trading();
+        if (TradingPhase.CONTINUOUS == next)
+        {
+            return state.isCollecting() || instrument.book().isCrossed();
+        }
+        return TradingPhase.CLOSING_AUCTION == state.phase() && Group.isClosed(next);
+    }
+
+    // If the close is delayed, the day and its orders last until it comes, or until the calendar's next phase.
     private boolean awaitsClose(final Instrument instrument, final TradingPhase target, final PhaseReason reason)
     {
         final TradingState state = instrument.trading();
+        final boolean isScheduledClose = TradingPhase.POST_CLOSE == target && PhaseReason.SCHEDULE == reason;
 
-        return venue.shards().isRestored() && venue.behaviour().has(Feature.LATE_CLOSE) &&
-            TradingPhase.POST_CLOSE == target && PhaseReason.SCHEDULE == reason &&
+        return isScheduledClose && venue.otherClusters().delaysClose() &&
             state.tradingDate == venue.markets().group(state.groupId).calendar().tradingDateAt(venue.timeNs());
-    }
-
-    /** A restored shard is reconciled. The instruments go on that were halted only for that. */
-    public void onReconciled()
-    {
-        for (int index = 1; index <= venue.instruments().count(); index++)
-        {
-            final Instrument each = venue.instruments().at(index);
-            if (TradingPhase.HALTED == each.trading().phase() && venue.behaviour().has(Feature.CONTROLLED_MATCHING))
-            {
-                if (TradingPhase.POST_CLOSE == groupPhase(each) && !each.trading().isDayOver &&
-                    venue.behaviour().has(Feature.LATE_CLOSE))
-                {
-                    enter(each, TradingPhase.CLOSING_AUCTION, PhaseReason.SCHEDULE, 0);
-                }
-                resume(each, 0);
-            }
-        }
-    }
-
-    /** Auctions end that were due while the shard was behind, and instruments go on that were halted for that. */
-    void onCaughtUp()
-    {
-        onEndTimer();
-        if (venue.shards().isRestored())
-        {
-            // Reconciling lets them go on, and runs a closing auction that was missed.
-            return;
-        }
-        for (int index = 1; index <= venue.instruments().count(); index++)
-        {
-            final Instrument each = venue.instruments().at(index);
-            if (TradingPhase.HALTED == each.trading().phase())
-            {
-                enter(each, groupPhase(each), PhaseReason.OPERATOR, 0);
-            }
-        }
     }
 
     // The one place where the day of an instrument ends, and another begins. True where its figures have to be told.
@@ -240,13 +212,9 @@ public final class Phases implements Trading.Pauses
     {
         final TradingPhase phase = groupPhase(instrument);
         final boolean isAuction = TradingPhase.CONTINUOUS == phase && auctionUntilNs > 0;
-        if (venue.behaviour().has(Feature.WHOLE_MOVES) && venue.shards().isMoving(instrument.baseAssetId()))
-        {
-            // On the old shard and on the new one, as its terms may have crossed or not.
-            instrument.trading().pausedUntilNs = isAuction ? auctionUntilNs : 0;
-        }
-        enter(instrument, isAuction ? TradingPhase.VOLATILITY_AUCTION : phase, PhaseReason.OPERATOR,
-            isAuction ? auctionUntilNs : 0);
+        final long untilNs = isAuction ? auctionUntilNs : 0;
+        venue.otherClusters().onHaltEnded(instrument, untilNs);
+        enter(instrument, isAuction ? TradingPhase.VOLATILITY_AUCTION : phase, PhaseReason.OPERATOR, untilNs);
     }
 
     /**
@@ -289,12 +257,12 @@ public final class Phases implements Trading.Pauses
     @Override
     public void onPauseDue(final Instrument instrument)
     {
-        if (venue.shards().isBehind())
+        if (venue.otherClusters().isBehind())
         {
             enter(instrument, TradingPhase.HALTED, PhaseReason.OPERATOR, 0);
             return;
         }
-        final boolean isHalt = venue.shards().isRestored() && venue.behaviour().has(Feature.CONTROLLED_MATCHING);
+        final boolean isHalt = !venue.otherClusters().mayMatch();
         enter(instrument, TradingPhase.VOLATILITY_AUCTION, isHalt ? PhaseReason.OPERATOR : PhaseReason.VOLATILITY,
             venue.timeNs() + instrument.trading().collar.pauseNs());
     }
@@ -316,7 +284,7 @@ public final class Phases implements Trading.Pauses
     /** Auctions of limited time end, one slice of them. */
     public void onEndTimer()
     {
-        if (venue.shards().isBehind())
+        if (venue.otherClusters().isBehind())
         {
             return;
         }

@@ -58,10 +58,16 @@ public final class ClOrdIdUse
             key = SaltedHash.mix(reusedOrderId, key);
             isUsed = isUsed(participant, clOrdId, reusedOrderId);
         }
+        if (clOrdId.isOfExit())
+        {
+            return RejectReason.INVALID_CL_ORD_ID;
+        }
+        if (isUsed || Orders.NIL != venue.orders().find(participant.participantId(), clOrdId))
+        {
+            return RejectReason.DUPLICATE_CL_ORD_ID;
+        }
         final boolean hasRoom = hasUsedIds() ? admission.hasRoomForId(participant) : !participant.clOrdIds().isFull();
-        return clOrdId.isOfExit() ? RejectReason.INVALID_CL_ORD_ID :
-            isUsed || Orders.NIL != venue.orders().find(participant.participantId(), clOrdId) ?
-            RejectReason.DUPLICATE_CL_ORD_ID : hasRoom ? RejectReason.NONE : RejectReason.CL_ORD_IDS_FULL;
+        return hasRoom ? RejectReason.NONE : RejectReason.CL_ORD_IDS_FULL;
     }
 
     /** Uses the id that was checked last. */
@@ -87,17 +93,13 @@ public final class ClOrdIdUse
             // Without a window, so that the id and its pair are forgotten together.
             participant.useId(key, 0);
         }
-        if (venue.shards().isSharded() && venue.behaviour().has(Feature.LATE_COMMANDS))
-        {
-            venue.shards().idReusedNs = venue.timeNs();
-        }
+        venue.otherClusters().onIdReused();
     }
 
     private boolean isUsed(final Participant participant, final ClOrdId clOrdId, final long reusedOrderId)
     {
         return participant.clOrdIds().contains(hash) || participant.hasUsedId(key) ||
-            venue.participants().movedIds()
-                .contains(participant.participantId(), clOrdId, reusedOrderId, venue.shards().count());
+            venue.otherClusters().hasUsedId(participant, clOrdId, reusedOrderId);
     }
 
     private boolean hasUsedIds()

@@ -56,6 +56,7 @@ final class DueExits
             exits.add(new Exit());
             exits.get(tail).reserve = new ExitReserve(venue);
         }
+        venue.dueWork().mark();
         final Exit exit = exits.get(tail++);
         exit.entryOrderId = venue.pool().orderId(slot);
         exit.entryFlags = orders.flags(slot);
@@ -86,11 +87,6 @@ final class DueExits
             case REQUESTED, MASS_CANCEL, KILL_SWITCH, DISCONNECTED, DEAD_MAN, ACCOUNT_STATUS, CORPORATE_ACTION -> true;
             default -> false;
         };
-    }
-
-    boolean isAnyDue()
-    {
-        return tail > 0;
     }
 
     /** The next exit, valid until the next call; null where there is none. */

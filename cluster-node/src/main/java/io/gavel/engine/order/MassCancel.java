@@ -5,7 +5,6 @@ import io.gavel.engine.participant.Connection;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.Side;
-import io.gavel.schema.TimeInForce;
 
 /** One cancelling of many orders: which, why, and how far it has come. What is not said lets every order through. */
 public final class MassCancel
@@ -78,24 +77,12 @@ public final class MassCancel
         return CancelReason.DAY_ENDED == reason;
     }
 
-    /** Whether a cause means a waiting order of this kind. The end of an auction leaves those that may rest. */
-    static boolean means(final CancelReason reason, final OrderForm form)
+    /** Whether both have the same filter and the same reason. */
+    public boolean isLike(final MassCancel other)
     {
-        final boolean isForClose = TimeInForce.AT_THE_CLOSE == form.timeInForce;
-
-        return switch (reason)
-        {
-            case AUCTION_ENDED -> isForClose;
-            case MARKET_REMAINDER -> !isForClose && !form.isStop() && (form.isMarket() || form.isForAuction());
-            default -> true;
-        };
-    }
-
-    boolean isLike(final MassCancel other)
-    {
-        return participantId == other.participantId && connection == other.connection &&
-            accountId == other.accountId && instrumentId == other.instrumentId && side == other.side &&
-            reason == other.reason;
+        final boolean hasSameOwner =
+            participantId == other.participantId && connection == other.connection && accountId == other.accountId;
+        return hasSameOwner && instrumentId == other.instrumentId && side == other.side && reason == other.reason;
     }
 
     boolean matches(final int slot, final Venue venue)
@@ -110,12 +97,18 @@ public final class MassCancel
             ANY == accountId ? ANY : venue.accountId(slot), orders.instrumentId(slot), orders.side(slot));
     }
 
-    boolean matches(
+    /** Whether the filter lets an order through that has this owner, connection, account, instrument and side. */
+    public boolean matches(
         final Venue venue, final int owner, final int handle, final int account, final int instrument, final Side of)
     {
-        return (ANY == participantId || participantId == owner ||
-            participantId == venue.participants().ids().id(Connection.participantIndex(handle))) &&
-            (ANY == connection || connection == handle) && (ANY == accountId || accountId == account) &&
-            (ANY == instrumentId || instrumentId == instrument) && (Side.NULL_VAL == side || side == of);
+        final boolean isOfParticipant = allows(participantId, owner) ||
+            participantId == venue.participants().ids().id(Connection.participantIndex(handle));
+        final boolean isOfSender = isOfParticipant && allows(connection, handle) && allows(accountId, account);
+        return isOfSender && allows(instrumentId, instrument) && (Side.NULL_VAL == side || side == of);
+    }
+
+    private static boolean allows(final int filter, final int id)
+    {
+        return ANY == filter || filter == id;
     }
 }

@@ -3,16 +3,11 @@ package io.gavel.engine.order;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
-import io.gavel.engine.instrument.TradingState;
-import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.risk.PreTradeRisk;
-import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.RejectReason;
-import io.gavel.schema.TradingPhase;
 import io.gavel.venue.Feature;
-import io.gavel.venue.FundsCodes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,12 +25,9 @@ public final class MassCancels
     /** Those that participants and operators asked for: what the venue cancels of its own accord is not bounded. */
     private static final int ASKED_MAX = 1_024;
     private static final int STAFF_ASKED_MAX = 64;
-    private static final int RECENT_MAX = 1_024;
 
     /** What is under way, and behind it what waits. */
     public final List<MassCancel> queue = new ArrayList<>();
-    /** With shards: the last ones, oldest first. They also mean the orders that were waiting for funds. */
-    public final List<MassCancel> recent = new ArrayList<>();
     private final Venue venue;
     private final EngineOutput output;
     private final OpenOrders openOrders;
@@ -159,69 +151,10 @@ public final class MassCancels
         }
     }
 
-    /** Ends the waiting orders that were only for an auction. A halt may have interrupted any auction. */
-    public void onAuctionOver(final int instrumentId, final TradingPhase before, final TradingPhase next)
-    {
-        if (TradingPhase.CLOSING_AUCTION == next)
-        {
-            return;
-        }
-        final boolean endsClose = TradingPhase.CLOSING_AUCTION == before || TradingPhase.HALTED == before;
-        if (venue.shards().isSharded() && venue.behaviour().has(Feature.KEPT_AUCTION_ENDS))
-        {
-            final TradingState state = venue.instruments().get(instrumentId).trading();
-            state.auctionEndSeq = venue.eventSeq();
-            state.closeEndSeq = endsClose ? venue.eventSeq() : state.closeEndSeq;
-            return;
-        }
-        endWaiting(new MassCancel().instrument(instrumentId).because(ExecType.CANCELED, CancelReason.MARKET_REMAINDER));
-        if (endsClose)
-        {
-            endWaiting(
-                new MassCancel().instrument(instrumentId).because(ExecType.CANCELED, CancelReason.AUCTION_ENDED));
-        }
-    }
-
     /** Has it cancel the orders that wait for funds at their senders, when they come again. */
     public void remember(final MassCancel massCancel)
     {
-        if (venue.shards().isSharded() && venue.behaviour().has(Feature.NEEDED_FUNDS))
-        {
-            if (!recent.removeIf(massCancel::isLike) && RECENT_MAX == recent.size())
-            {
-                recent.remove(0);
-            }
-            recent.add(massCancel.from(venue.eventSeq(), 0));
-        }
-    }
-
-    /** Whether a new order was cancelled while it waited, or so many others were that this is no longer known. */
-    boolean hasOvertaken(final InboundMessage order, final OrderRows rows, final int handle, final OrderForm form)
-    {
-        final long sinceSeq = order.waitsSinceSeq();
-        for (int i = recent.size() - 1; sinceSeq > 0 && i >= 0 && recent.get(i).untilSeq > sinceSeq; i--)
-        {
-            final MassCancel each = recent.get(i);
-            // A first try may have waited behind its sender's own mass cancel.
-            final boolean isLater = FundsCodes.FIRST_TRY != order.attempt() || CancelReason.MASS_CANCEL != each.reason;
-            final boolean isMeant = isLater && MassCancel.means(each.reason, form);
-            if (0 == i && RECENT_MAX == recent.size() || isMeant && each.matches(
-                venue, rows.participantId, handle, rows.accountId, rows.instrument.instrumentId(), form.side))
-            {
-                return true;
-            }
-        }
-        final TradingState state = rows.instrument.trading();
-        if (sinceSeq > 0 && (state.auctionEndSeq > sinceSeq && MassCancel.means(CancelReason.MARKET_REMAINDER, form) ||
-            state.closeEndSeq > sinceSeq && MassCancel.means(CancelReason.AUCTION_ENDED, form)))
-        {
-            return true;
-        }
-        // A first try names the last event before it, and a later try its own first rejection.
-        final long entrySeq = FundsCodes.FIRST_TRY == order.attempt() ? sinceSeq + 1 : sinceSeq;
-
-        return sinceSeq > 0 && entrySeq <= state.dayEndSeq &&
-            OrderFlags.endsWithDay(form.timeInForce) && venue.behaviour().has(Feature.OVERTAKEN_ORDERS);
+        venue.otherClusters().onMassCancel(massCancel);
     }
 
     /**

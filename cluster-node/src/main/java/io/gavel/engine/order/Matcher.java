@@ -6,16 +6,21 @@ import io.gavel.engine.book.MatchListener;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
-import io.gavel.engine.instrument.WatchedOrders;
 import io.gavel.engine.risk.DayAllowance;
-import io.gavel.schema.*;
+import io.gavel.schema.CancelReason;
+import io.gavel.schema.ExecType;
+import io.gavel.schema.SelfTradePrevention;
+import io.gavel.schema.TimeInForce;
+import io.gavel.schema.TradingPhase;
 import io.gavel.venue.Feature;
-import java.util.Arrays;
 
 /**
- * What becomes of an order once it is accepted, replaced or triggered: it waits, rests, or trades with the book, each
- * time at the resting order's price, and then rests or is cancelled; and the stop orders that its trades trigger do the
- * same, one after the other.
+ * Matches an order that was accepted, replaced or triggered. This <i>aggressor</i> trades with the orders that rest in
+ * the book, each time at the resting order's price. What is left of it then rests too, or is cancelled. The stop orders
+ * that its trades trigger follow, one after the other.
+ *
+ * <p>{@link OrderBook#match} walks the resting orders by price and time. For each one it calls {@link #decide}, and
+ * then {@link #onExecution} if lots are to trade.
  */
 final class Matcher implements MatchListener
 {
@@ -25,80 +30,85 @@ final class Matcher implements MatchListener
     private final FillCheck fillCheck;
     private final DayAllowance allowance;
     private final MassCancels massCancels;
+    private final TriggeredStops triggeredStops;
     private final ReadAhead ahead;
     private final Order resting;
     private final Order triggered;
-    // Set once, by who takes instruments from phase to phase.
+    // Set once, after construction, as the phases and the matcher need each other.
     Trading.Pauses pauses;
-    // The order that trades.
+
+    // The state of the match that is under way.
     private Order aggressor;
     private Instrument instrument;
+    // Why the aggressor trades no further, although the book has more. NONE while nothing has stopped it.
+    private CancelReason stopReason = CancelReason.NONE;
+    // Whether self-trade prevention lowers both orders in place of the next trade.
     private boolean isDecrement;
-    // Whether it may meet barred orders, or has met one of its own. A plain trade tests only this.
+    // Whether a resting order may be barred from trading, or the aggressor has met an order of its own. Both are rare,
+    // so a plain trade tests only this flag.
     private boolean isHindered;
-    private int barred;
-    // Stop orders whose price was reached, in the order of the trades and, for one trade, in that of their entry.
-    private int[] queue = new int[64];
-    private int head;
-    private int tail;
-    // Why it trades no further, or not at all, though the book has more; NONE where nothing stopped it.
-    private CancelReason stop = CancelReason.NONE;
+    private int barredCount;
 
-    Matcher(final Venue venue, final OpenOrders openOrders, final Trades trades, final FillCheck fillCheck,
+    Matcher(
+        final Venue venue, final OpenOrders openOrders, final Trades trades, final FillCheck fillCheck,
         final MassCancels massCancels)
     {
         this.venue = venue;
         this.openOrders = openOrders;
         this.trades = trades;
         this.fillCheck = fillCheck;
-        allowance = new DayAllowance(venue);
         this.massCancels = massCancels;
+        allowance = new DayAllowance(venue);
+        triggeredStops = new TriggeredStops(venue, massCancels);
         ahead = new ReadAhead(venue);
         resting = new Order(venue);
         triggered = new Order(venue);
     }
 
     /**
-     * Puts an order, committed and in no book, where it belongs in its instrument's phase. Emits what comes of it.
+     * Trades, rests or parks an order that is committed and in no book. Emits its trades and its place in the book.
      *
      * @param isWithinDayLimits whether it is known to fit the day's notional limits if it rests without trading.
      */
     void enter(final Order order, final boolean isWithinDayLimits)
     {
         final boolean isUsual = order.isPlain && order.instrument.trading().isContinuous();
-        final OrderBook book = order.instrument.book();
-        if (isUsual && isWithinDayLimits && !book.wouldMatch(order.side(), order.priceTicks) &&
-            OrderFlags.mayRest(order.flags) && book.canRest(order.side(), order.priceTicks))
+        if (isUsual && isWithinDayLimits && restsWithoutTrading(order))
         {
-            // Nothing below would have anything to do.
             openOrders.rest(order);
             return;
         }
         instrument = order.instrument;
-        if (isUsual || !putAside(order))
+        if (isUsual || !parkOrTrigger(order))
         {
             trade(order);
-            runTriggered();
+            tradeTriggeredStops();
         }
     }
 
-    /** The same for a reserved exit. Like an order that rests already, it stays if a limit was lowered meanwhile. */
+    private static boolean restsWithoutTrading(final Order order)
+    {
+        final OrderBook book = order.instrument.book();
+        return !book.wouldMatch(order.side(), order.priceTicks) && OrderFlags.mayRest(order.flags) &&
+            book.canRest(order.side(), order.priceTicks);
+    }
+
+    /** The same for a bracket's reserved exit. Like an order that rests already, it stays if a limit was lowered. */
     void enterExit(final Order exit)
     {
         instrument = exit.instrument;
-        if ((venue.shards().isRestored() || venue.shards().isBehind()) && instrument.trading().isContinuous() &&
-            venue.behaviour().has(Feature.CONTROLLED_MATCHING))
+        if (instrument.trading().isContinuous() && !venue.otherClusters().mayMatch())
         {
             pauses.onPauseDue(instrument);
         }
-        if (putAside(exit))
+        if (parkOrTrigger(exit))
         {
             return;
         }
         if (exit.is(OrderFlags.TRIGGERED) || instrument.book().wouldMatch(exit.side(), exit.priceTicks))
         {
             trade(exit);
-            runTriggered();
+            tradeTriggeredStops();
         }
         else
         {
@@ -106,8 +116,9 @@ final class Matcher implements MatchListener
         }
     }
 
-    // Has an order wait that may not trade now, and triggers a stop order that may. False where it trades.
-    private boolean putAside(final Order order)
+    // Parks an order that has to wait for the close, its stop price or an auction, and then returns true. A stop order
+    // whose price is reached already is triggered instead.
+    private boolean parkOrTrigger(final Order order)
     {
         final Orders orders = venue.orders();
         final TradingState trading = instrument.trading();
@@ -118,83 +129,30 @@ final class Matcher implements MatchListener
         if (TimeInForce.AT_THE_CLOSE == orders.timeInForce(slot) && TradingPhase.CLOSING_AUCTION != trading.phase())
         {
             openOrders.put(order, Orders.PLACE_AT_CLOSE, order.leavesQty());
+            return true;
         }
-        else if (isUntriggered && !isReached && !orders.isOneCancelsOther(slot))
+        if (isUntriggered && !isReached && !orders.isOneCancelsOther(slot))
         {
             openOrders.put(order, Orders.PLACE_STOPS, order.leavesQty());
+            return true;
         }
-        else if (!trading.isContinuous())
+        if (!trading.isContinuous())
         {
             openOrders.rest(order);
+            return true;
         }
-        else
+        if (isReached)
         {
-            if (isReached)
-            {
-                openOrders.trigger(order);
-            }
-            return false;
+            openOrders.trigger(order);
         }
-        return true;
-    }
-
-    /** Continuous trading begins: stop orders whose price was reached meanwhile are triggered. */
-    void resumeStops(final Instrument resumed)
-    {
-        final long lastTicks = resumed.trading().lastTicks;
-        instrument = resumed;
-        stop = CancelReason.NONE;
-        if (0 != lastTicks)
-        {
-            enqueueReached(lastTicks);
-            enqueueWatched(lastTicks);
-            sort(0);
-        }
-        runTriggered();
-    }
-
-    // Where the dynamic band stops the trading, what is in the queue waits again, and the instrument is paused.
-    private void runTriggered()
-    {
-        int slot = Orders.NIL;
-        while (CancelReason.VOLATILITY_PAUSE != stop && Orders.NIL != (slot = poll()))
-        {
-            openOrders.trigger(triggered.take(slot));
-            trade(triggered);
-        }
-        if (CancelReason.VOLATILITY_PAUSE == stop)
-        {
-            while (Orders.NIL != (slot = poll()))
-            {
-                putBack(slot);
-            }
-            pauses.onPauseDue(instrument);
-        }
-    }
-
-    private void putBack(final int slot)
-    {
-        final Orders orders = venue.orders();
-        if (Orders.PLACE_BOOK == orders.place(slot))
-        {
-            instrument.trading().watched().add(slot);
-        }
-        else if (orders.isWatched(slot) ||
-            OpenOrders.canAwaitStop(orders.awaitsRise(slot), orders.stopTicks(slot), instrument))
-        {
-            openOrders.put(triggered.take(slot), Orders.PLACE_STOPS, orders.leavesQty(slot));
-        }
-        else
-        {
-            openOrders.end(slot, ExecType.CANCELED, CancelReason.NO_ROOM);
-        }
+        return false;
     }
 
     private void trade(final Order order)
     {
         aggressor = order;
-        stop = unfillable(order);
-        if (CancelReason.NONE == stop)
+        stopReason = reasonNotToTrade(order);
+        if (CancelReason.NONE == stopReason)
         {
             match(order);
         }
@@ -203,7 +161,7 @@ final class Matcher implements MatchListener
             openOrders.free(order);
             return;
         }
-        final CancelReason reason = reasonToCancelRest(order);
+        final CancelReason reason = reasonToCancelRemainder(order);
         if (CancelReason.NONE == reason)
         {
             openOrders.rest(order);
@@ -214,49 +172,65 @@ final class Matcher implements MatchListener
         }
     }
 
-    private CancelReason unfillable(final Order order)
+    // Fill-or-kill and a minimum quantity ask for so many lots at once, or for no trade at all.
+    private CancelReason reasonNotToTrade(final Order order)
     {
-        final boolean isFillOrKill = OrderFlags.isFillOrKill(order.flags);
-        // Of an order that has traded the condition is fulfilled.
-        final int minQty = isFillOrKill ? order.leavesQty() :
-            order.is(OrderFlags.HAS_RARE_TERMS) && 0 == order.cumQty ? venue.orders().minQty(order.slot) : 0;
-        return 0 == minQty || fillCheck.wouldTrade(order, minQty) ? CancelReason.NONE :
-            isFillOrKill ? CancelReason.FOK_UNFILLABLE : CancelReason.MIN_QTY_UNFILLABLE;
+        if (OrderFlags.isFillOrKill(order.flags))
+        {
+            return wouldTrade(order, order.leavesQty()) ? CancelReason.NONE : CancelReason.FOK_UNFILLABLE;
+        }
+        // A minimum quantity binds only until the order's first trade.
+        if (order.is(OrderFlags.HAS_RARE_TERMS) && 0 == order.cumQty)
+        {
+            final int minLots = venue.orders().minQty(order.slot);
+            return wouldTrade(order, minLots) ? CancelReason.NONE : CancelReason.MIN_QTY_UNFILLABLE;
+        }
+        return CancelReason.NONE;
+    }
+
+    private boolean wouldTrade(final Order order, final int lots)
+    {
+        return 0 == lots || fillCheck.wouldTrade(order, lots);
     }
 
     private void match(final Order order)
     {
         OpenOrders.begin(allowance, order);
         isHindered = massCancels.mayBar();
-        barred = 0;
-        final int left = order.instrument.book().match(order.side(), order.worstTicks(), order.leavesQty(), this);
-        if (left != order.leavesQty())
+        barredCount = 0;
+        final int leftLots = order.instrument.book().match(order.side(), order.worstTicks(), order.leavesQty(), this);
+        if (leftLots != order.leavesQty())
         {
-            throw new InvariantViolation("order " + order.orderId + ": the match left " + left +
+            throw new InvariantViolation("order " + order.orderId + ": the match left " + leftLots +
                 " lots, the order has " + order.leavesQty());
         }
-        // What rests could trade at its limit: it must fit beside what has traded.
-        if (CancelReason.NONE == stop && !allowance.hasRoomFor(order.boundMinor))
+        // The remainder could trade at its limit later, so it must fit the day's limits beside what has traded.
+        if (CancelReason.NONE == stopReason && !allowance.hasRoomFor(order.boundMinor))
         {
-            stop = CancelReason.DAY_LIMIT;
+            stopReason = CancelReason.DAY_LIMIT;
         }
     }
 
-    private CancelReason reasonToCancelRest(final Order order)
+    // NONE if it is to rest.
+    private CancelReason reasonToCancelRemainder(final Order order)
     {
         final boolean mayRest = OrderFlags.mayRest(order.flags);
-        if (CancelReason.NONE != stop && !(mayRest && CancelReason.VOLATILITY_PAUSE == stop))
+        // An order that has paused trading may rest, and takes part in the auction that follows.
+        final boolean restsInPause = mayRest && CancelReason.VOLATILITY_PAUSE == stopReason;
+        if (CancelReason.NONE != stopReason && !restsInPause)
         {
-            return stop;
+            return stopReason;
         }
-        if (CancelReason.VOLATILITY_PAUSE == stop && !allowance.hasRoomFor(order.boundMinor) &&
-            venue.behaviour().has(Feature.WORTH_LIMITS))
+        if (restsInPause && !allowance.hasRoomFor(order.boundMinor) && venue.behaviour().has(Feature.WORTH_LIMITS))
         {
             return CancelReason.DAY_LIMIT;
         }
-        return !mayRest ?
-            OrderFlags.isMarket(order.flags) ? CancelReason.MARKET_REMAINDER : CancelReason.IOC_REMAINDER :
-            order.instrument.book().canRest(order.side(), order.priceTicks) ? CancelReason.NONE : CancelReason.NO_ROOM;
+        if (!mayRest)
+        {
+            return OrderFlags.isMarket(order.flags) ? CancelReason.MARKET_REMAINDER : CancelReason.IOC_REMAINDER;
+        }
+        return order.instrument.book().canRest(order.side(), order.priceTicks) ?
+            CancelReason.NONE : CancelReason.NO_ROOM;
     }
 
     @Override
@@ -269,50 +243,82 @@ final class Matcher implements MatchListener
         }
         resting.takeRest();
         isDecrement = false;
-        if (isHindered && (CancelReason.SELF_TRADE == stop || massCancels.isBarred(restingOrder)))
+        if (isHindered && (CancelReason.SELF_TRADE == stopReason || massCancels.isBarred(restingOrder)))
         {
-            stop = CancelReason.NONE == stop && ++barred > MassCancels.CANCELS_PER_SLICE ? CancelReason.NO_ROOM : stop;
-            return CancelReason.NONE == stop && massCancels.cancelIfBarred(restingOrder) ? MatchListener.TAKEN_OUT : 0;
+            return cancelBarredOrder(restingOrder);
         }
         if (instrument.trading().collar.isBeyondDynamicBand(priceTicks, instrument.trading().lastTicks))
         {
-            stop = CancelReason.VOLATILITY_PAUSE;
+            stopReason = CancelReason.VOLATILITY_PAUSE;
             return 0;
         }
-        return OrderFlags.preventsSelfTrade(aggressor.flags) && venue.orders().isOwn(aggressor.slot, restingOrder) ?
-            preventSelfTrade(lots) : affordableLots(priceTicks, lots);
+        if (OrderFlags.preventsSelfTrade(aggressor.flags) && venue.orders().isOwn(aggressor.slot, restingOrder))
+        {
+            return preventSelfTrade(lots);
+        }
+        return affordableLots(priceTicks, lots);
+    }
+
+    // A kill switch cancels orders in slices. One that the slices have not reached yet is cancelled here instead of
+    // trading. An aggressor does at most one slice of that work, and none once it is stopped.
+    private int cancelBarredOrder(final int restingOrder)
+    {
+        if (CancelReason.NONE != stopReason)
+        {
+            return 0;
+        }
+        if (++barredCount > MassCancels.CANCELS_PER_SLICE)
+        {
+            stopReason = CancelReason.NO_ROOM;
+            return 0;
+        }
+        return massCancels.cancelIfBarred(restingOrder) ? MatchListener.TAKEN_OUT : 0;
     }
 
     private int preventSelfTrade(final int lots)
     {
         final SelfTradePrevention prevention = OrderFlags.prevention(aggressor.flags);
         isHindered = true;
-        isDecrement = SelfTradePrevention.DECREMENT_AND_CANCEL == prevention;
-        stop = isDecrement || SelfTradePrevention.CANCEL_RESTING == prevention ? stop : CancelReason.SELF_TRADE;
-        if (isDecrement || SelfTradePrevention.CANCEL_AGGRESSOR == prevention)
+        if (SelfTradePrevention.DECREMENT_AND_CANCEL == prevention)
         {
-            return isDecrement ? lots : 0;
+            isDecrement = true;
+            return lots;
+        }
+        if (SelfTradePrevention.CANCEL_RESTING != prevention)
+        {
+            stopReason = CancelReason.SELF_TRADE;
+        }
+        if (SelfTradePrevention.CANCEL_AGGRESSOR == prevention)
+        {
+            return 0;
         }
         openOrders.end(resting, ExecType.CANCELED, CancelReason.SELF_TRADE);
         return MatchListener.TAKEN_OUT;
     }
 
-    private int affordableLots(final long priceTicks, final int lots)
+    // The lots that the aggressor's cash and its limits for the day allow.
+    private int affordableLots(final long priceTicks, final int wantedLots)
     {
-        int affordable = lots;
+        int lots = wantedLots;
         if (aggressor.paysAsItTrades())
         {
-            affordable = OpenOrders.lotsPaidFor(venue.accounts().balances().available(aggressor.quoteRow),
-                openOrders.lotCostMinor(aggressor, priceTicks), lots);
-            stop = affordable < lots ? CancelReason.BALANCE_EXHAUSTED : stop;
+            final long cashMinor = venue.accounts().balances().available(aggressor.quoteRow);
+            lots = OpenOrders.lotsPaidFor(cashMinor, openOrders.lotCostMinor(aggressor, priceTicks), lots);
+            if (lots < wantedLots)
+            {
+                stopReason = CancelReason.BALANCE_EXHAUSTED;
+            }
         }
         if (allowance.isLimited())
         {
-            final int allowed = allowance.lots(priceTicks * instrument.tickLotMinor(), affordable);
-            stop = allowed < affordable ? CancelReason.DAY_LIMIT : stop;
-            affordable = allowed;
+            final int allowedLots = allowance.lots(priceTicks * instrument.tickLotMinor(), lots);
+            if (allowedLots < lots)
+            {
+                stopReason = CancelReason.DAY_LIMIT;
+            }
+            lots = allowedLots;
         }
-        return affordable;
+        return lots;
     }
 
     @Override
@@ -334,128 +340,67 @@ final class Matcher implements MatchListener
         }
         if (!isDecrement)
         {
-            onTrade(priceTicks);
+            triggeredStops.onTrade(instrument, priceTicks);
         }
         if (resting.leavesQty() > 0 && 0 == venue.pool().leavesLots(restingOrder))
         {
-            // The next peak of an iceberg.
+            // An iceberg has lost what it showed. Its next peak goes to the end of the queue.
             openOrders.rest(resting);
         }
     }
 
-    // Stop prices that trail follow, and what waited for the price goes to the end of the queue.
-    private void onTrade(final long priceTicks)
+    /** Continuous trading begins. The stop orders trade whose price was reached meanwhile. */
+    void resumeStops(final Instrument resumed)
     {
-        final int from = tail;
-        if (!instrument.trading().stops().isEmpty())
+        instrument = resumed;
+        stopReason = CancelReason.NONE;
+        if (0 != resumed.trading().lastTicks)
         {
-            enqueueReached(priceTicks);
+            triggeredStops.addReached(resumed, resumed.trading().lastTicks);
         }
-        if (instrument.trading().watched().count() > 0)
-        {
-            instrument.trading().watched().follow(priceTicks);
-            enqueueWatched(priceTicks);
-        }
-        sort(from);
+        tradeTriggeredStops();
     }
 
-    /** An auction traded: stop prices that trail follow, and what is reached waits for continuous trading. */
-    void onAuction(final Instrument traded, final long priceTicks)
+    private void tradeTriggeredStops()
     {
-        traded.trading().watched().follow(priceTicks);
-    }
-
-    private void enqueueReached(final long priceTicks)
-    {
-        final OrderBook stops = instrument.trading().stops();
-        for (final Side treeSide : Orders.SIDES)
+        while (CancelReason.VOLATILITY_PAUSE != stopReason)
         {
-            long best = stops.bestPriceTicks(treeSide);
-            while (0 != best && (Side.SELL == treeSide ? best <= priceTicks : best >= priceTicks))
+            final int slot = triggeredStops.poll();
+            if (Orders.NIL == slot)
             {
-                final int slot = stops.first(treeSide);
-                stops.unlink(slot);
-                venue.orders().place(slot, Orders.PLACE_NONE);
-                enqueue(slot);
-                best = stops.bestPriceTicks(treeSide);
+                return;
             }
+            openOrders.trigger(triggered.take(slot));
+            trade(triggered);
         }
+        pauseTrading();
     }
 
-    // One of the book stays there until its turn comes: the match may be under way on its side.
-    private void enqueueWatched(final long priceTicks)
+    // A trade would have left the dynamic price band. The stops that have not had their turn wait again.
+    private void pauseTrading()
     {
-        final WatchedOrders watched = instrument.trading().watched();
-        while (watched.isAnyReached(priceTicks))
+        for (int slot = triggeredStops.poll(); Orders.NIL != slot; slot = triggeredStops.poll())
         {
-            final int slot = watched.pollReached(priceTicks);
-            if (Orders.PLACE_STOPS == venue.orders().place(slot))
-            {
-                venue.orders().place(slot, Orders.PLACE_NONE);
-            }
-            enqueue(slot);
+            parkAgain(slot);
         }
+        pauses.onPauseDue(instrument);
     }
 
-    private void enqueue(final int slot)
+    private void parkAgain(final int slot)
     {
-        if (tail == queue.length)
+        final Orders orders = venue.orders();
+        if (Orders.PLACE_BOOK == orders.place(slot))
         {
-            queue = Arrays.copyOf(queue, tail * 2);
+            instrument.trading().watched().add(slot);
         }
-        queue[tail++] = slot;
-    }
-
-    // The next triggered order that is still open and may trade; NIL where there is none.
-    private int poll()
-    {
-        while (head < tail)
+        else if (orders.isWatched(slot) ||
+            OpenOrders.canAwaitStop(orders.awaitsRise(slot), orders.stopTicks(slot), instrument))
         {
-            final int slot = queue[head++];
-            // One that rested may have filled meanwhile. No slot is given out again before the queue is empty.
-            if (venue.orders().isListed(slot) && !massCancels.cancelIfBarred(slot))
-            {
-                return slot;
-            }
+            openOrders.put(triggered.take(slot), Orders.PLACE_STOPS, orders.leavesQty(slot));
         }
-        head = 0;
-        tail = 0;
-        return Orders.NIL;
-    }
-
-    // By entry, as a heap: bounded, in place, and no two orders have the same entry sequence.
-    private void sort(final int from)
-    {
-        for (int start = (tail - from) / 2 - 1; start >= 0; start--)
+        else
         {
-            sink(from, start, tail - from, queue[from + start]);
+            openOrders.end(slot, ExecType.CANCELED, CancelReason.NO_ROOM);
         }
-        for (int end = tail - from - 1; end > 0; end--)
-        {
-            final int slot = queue[from + end];
-            queue[from + end] = queue[from];
-            sink(from, 0, end, slot);
-        }
-    }
-
-    private void sink(final int from, final int start, final int count, final int slot)
-    {
-        int at = start;
-        for (int child = 2 * at + 1; child < count; child = 2 * at + 1)
-        {
-            child += child + 1 < count && isBefore(queue[from + child], queue[from + child + 1]) ? 1 : 0;
-            if (isBefore(queue[from + child], slot))
-            {
-                break;
-            }
-            queue[from + at] = queue[from + child];
-            at = child;
-        }
-        queue[from + at] = slot;
-    }
-
-    private boolean isBefore(final int slot, final int other)
-    {
-        return venue.orders().entrySeq(slot) < venue.orders().entrySeq(other);
     }
 }

@@ -208,7 +208,7 @@ public final class Order
         }
         if (!isPlain)
         {
-            venue.shards().stopFunds.onListed(orders, slot, delta > 0);
+            venue.otherClusters().onRareOrderListed(slot, delta > 0);
         }
     }
 
@@ -247,7 +247,11 @@ public final class Order
     /** The worst price at which it may trade. */
     long worstTicks()
     {
-        return 0 != priceTicks ? priceTicks : isBuy() ? Limits.PRICE_TICKS_MAX : 1;
+        if (0 != priceTicks)
+        {
+            return priceTicks;
+        }
+        return isBuy() ? Limits.PRICE_TICKS_MAX : 1;
     }
 
     /** Whether each fill is bounded by the cash that is available then: its own cost, or that of its exit. */
@@ -264,7 +268,11 @@ public final class Order
 
     OrdStatus status()
     {
-        return 0 == leavesQty() ? OrdStatus.FILLED : 0 == cumQty ? OrdStatus.NEW : OrdStatus.PARTIALLY_FILLED;
+        if (0 == leavesQty())
+        {
+            return OrdStatus.FILLED;
+        }
+        return 0 == cumQty ? OrdStatus.NEW : OrdStatus.PARTIALLY_FILLED;
     }
 
     int leavesQty()

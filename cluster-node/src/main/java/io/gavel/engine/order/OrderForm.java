@@ -1,15 +1,17 @@
 package io.gavel.engine.order;
 
+import io.gavel.engine.Behaviour;
 import io.gavel.engine.Limits;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.*;
+import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The terms that a command asks for, decoded once, and whether they make sense by themselves. */
-final class OrderForm
+public final class OrderForm
 {
     private static final short NULL_RAW = 255;
 
@@ -79,8 +81,8 @@ final class OrderForm
         final int timeRaw = kind >> 16 & 0xFF;
         priceTicks = command.field(NewOrderSingleDecoder.priceTicksEncodingOffset());
         lots = command.field(NewOrderSingleDecoder.quantityLotsEncodingOffset());
-        if (0 == sideIndex >> 1 && LIMIT_RAW == (kind >> 8 & 0xFF) && OrderFlags.isPlainTime(timeRaw) &&
-            isPrice(priceTicks) && isQuantity(lots) && command.hasFieldsFrom(PLAIN_ORDER_LENGTH, UNSET_ORDER))
+        if (isPlainKind(sideIndex, kind >> 8 & 0xFF, timeRaw) && hasValidPriceAndQuantity() &&
+            command.hasFieldsFrom(PLAIN_ORDER_LENGTH, UNSET_ORDER))
         {
             makePlain();
             side = Orders.SIDES[sideIndex];
@@ -92,12 +94,28 @@ final class OrderForm
         }
     }
 
+    private static boolean isPlainKind(final int sideIndex, final int typeRaw, final int timeRaw)
+    {
+        return 0 == sideIndex >> 1 && LIMIT_RAW == typeRaw && OrderFlags.isPlainTime(timeRaw);
+    }
+
+    private boolean hasValidPriceAndQuantity()
+    {
+        return isPrice(priceTicks) && isQuantity(lots);
+    }
+
     /** Of a new order: the price at which it or its exit may buy with cash that it does not hold; else 0. */
     long unheldBuyTicks()
     {
-        return Side.BUY == side ? (OrdType.STOP_LIMIT != ordType && 0 == stopLimitTicks ? stopTicks : 0) :
-            0 == priceTicks ? Math.max(takeProfitTicks, Math.max(stopLossTicks, stopLossLimitTicks)) :
-            0 == stopLossLimitTicks ? stopLossTicks : 0;
+        if (Side.BUY == side)
+        {
+            return OrdType.STOP_LIMIT != ordType && 0 == stopLimitTicks ? stopTicks : 0;
+        }
+        if (0 == priceTicks)
+        {
+            return Math.max(takeProfitTicks, Math.max(stopLossTicks, stopLossLimitTicks));
+        }
+        return 0 == stopLossLimitTicks ? stopLossTicks : 0;
     }
 
     // The rare terms stay unset from one plain command to the next.
@@ -160,8 +178,14 @@ final class OrderForm
     {
         final boolean isMarketIfTouched = OrdType.MARKET_IF_TOUCHED.value() == raw;
         isIfTouched = knowsConditions && (isMarketIfTouched || OrdType.LIMIT_IF_TOUCHED.value() == raw);
-        ordType = !isIfTouched ? decode(Orders.TYPES, raw, OrdType.NULL_VAL) :
-            isMarketIfTouched ? OrdType.STOP : OrdType.STOP_LIMIT;
+        if (isIfTouched)
+        {
+            ordType = isMarketIfTouched ? OrdType.STOP : OrdType.STOP_LIMIT;
+        }
+        else
+        {
+            ordType = decode(Orders.TYPES, raw, OrdType.NULL_VAL);
+        }
     }
 
     private void decodeConditions(final NewOrderSingleDecoder terms)
@@ -177,7 +201,11 @@ final class OrderForm
     /** The type by which reports name an order. */
     static OrdType reported(final OrdType type, final boolean isIfTouched)
     {
-        return !isIfTouched ? type : OrdType.STOP == type ? OrdType.MARKET_IF_TOUCHED : OrdType.LIMIT_IF_TOUCHED;
+        if (!isIfTouched)
+        {
+            return type;
+        }
+        return OrdType.STOP == type ? OrdType.MARKET_IF_TOUCHED : OrdType.LIMIT_IF_TOUCHED;
     }
 
     /**
@@ -195,8 +223,7 @@ final class OrderForm
         stopTicks = isIfTouched ? exit.profitTicks : exit.lossTicks;
         priceTicks = rests || isIfTouched ? exit.profitTicks : exit.lossLimitTicks;
         stopLimitTicks = rests ? exit.lossLimitTicks : 0;
-        ordType = 0 == stopTicks ? OrdType.LIMIT : rests ? OrdType.ONE_CANCELS_OTHER :
-            0 == priceTicks ? OrdType.STOP : OrdType.STOP_LIMIT;
+        ordType = typeOfExit(rests);
         timeInForce = TimeInForce.GTC;
         prevention = OrderFlags.prevention(exit.entryFlags);
         scope = OrderFlags.scope(exit.entryFlags);
@@ -204,21 +231,47 @@ final class OrderForm
         parties.exitOf(exit.parties);
     }
 
+    private OrdType typeOfExit(final boolean rests)
+    {
+        if (0 == stopTicks)
+        {
+            return OrdType.LIMIT;
+        }
+        if (rests)
+        {
+            return OrdType.ONE_CANCELS_OTHER;
+        }
+        return 0 == priceTicks ? OrdType.STOP : OrdType.STOP_LIMIT;
+    }
+
     // What is not given is the first of a table: NONE, or no value.
     private static <E> E decode(final E[] table, final short raw, final E unknown)
     {
-        return NULL_RAW == raw ? table[0] : raw < table.length ? table[raw] : unknown;
+        if (NULL_RAW == raw)
+        {
+            return table[0];
+        }
+        return raw < table.length ? table[raw] : unknown;
     }
 
     private static SelfTradeScope scope(final short raw)
     {
-        return 1 == raw || NULL_RAW == raw ? SelfTradeScope.ACCOUNT :
-            2 == raw ? SelfTradeScope.PARTICIPANT : SelfTradeScope.NULL_VAL;
+        return switch (raw)
+        {
+            case 1, NULL_RAW -> SelfTradeScope.ACCOUNT;
+            case 2 -> SelfTradeScope.PARTICIPANT;
+            default -> SelfTradeScope.NULL_VAL;
+        };
     }
 
     static Side side(final short raw)
     {
-        return 1 == raw ? Side.BUY : 2 == raw ? Side.SELL : Side.NULL_VAL;
+        return switch (raw)
+        {
+            case 1 -> Side.BUY;
+            case 2 -> Side.SELL;
+            default -> Side.NULL_VAL;
+        };
     }
 
     static long orZero(final long value)
@@ -233,18 +286,15 @@ final class OrderForm
         require(Side.NULL_VAL != side, RejectReason.INVALID_SIDE);
         require(OrdType.NULL_VAL != ordType, RejectReason.INVALID_ORD_TYPE);
         require(!(isStrict && areFundsRequired && becomesMarketBuy()), RejectReason.INVALID_ORD_TYPE);
-        require(TimeInForce.NULL_VAL != timeInForce && !(isStop() && isForAuction()) &&
-            (!isOneCancelsOther() || mayRest()), RejectReason.INVALID_TIME_IN_FORCE);
+        require(hasValidTimeInForce(), RejectReason.INVALID_TIME_IN_FORCE);
         require((isMarket() ? 0 == priceTicks : isPrice(priceTicks)) &&
             (0 == stopLimitTicks || isOneCancelsOther() && isPrice(stopLimitTicks)), RejectReason.INVALID_PRICE);
         require(0 == amountMinor ? isQuantity(lots) : 0 == lots, RejectReason.INVALID_QUANTITY);
         require(0 == amountMinor || OrdType.MARKET == ordType && amountMinor > 0 && amountMinor <= Ledger.TOTAL_MAX,
             RejectReason.INVALID_AMOUNT);
         require(isStopPrice(), RejectReason.INVALID_STOP_PRICE);
-        require(0 == displayLots || displayLots > 0 && displayLots <= lots && mayRest() && !isOneCancelsOther() &&
-            isPeaks(lots, displayLots), RejectReason.INVALID_DISPLAY_QTY);
-        require(0 == minLots || minLots > 0 && minLots <= lots && TimeInForce.FOK != timeInForce && !isForAuction() &&
-            !isOneCancelsOther(), RejectReason.INVALID_MIN_QTY);
+        require(0 == displayLots || hasValidDisplayQuantity(), RejectReason.INVALID_DISPLAY_QTY);
+        require(0 == minLots || hasValidMinimumQuantity(), RejectReason.INVALID_MIN_QTY);
         require(TimeInForce.GTD == timeInForce ? expireTimeNs > nowNs : 0 == expireTimeNs,
             RejectReason.INVALID_EXPIRE_TIME);
         require(SelfTradePrevention.NULL_VAL != prevention && SelfTradeScope.NULL_VAL != scope,
@@ -257,6 +307,27 @@ final class OrderForm
         }
         checkParties(parties, side);
         return reason;
+    }
+
+    private boolean hasValidTimeInForce()
+    {
+        if (TimeInForce.NULL_VAL == timeInForce || isStop() && isForAuction())
+        {
+            return false;
+        }
+        return !isOneCancelsOther() || mayRest();
+    }
+
+    private boolean hasValidDisplayQuantity()
+    {
+        final boolean mayBeIceberg = mayRest() && !isOneCancelsOther();
+        return mayBeIceberg && displayLots > 0 && displayLots <= lots && isPeaks(lots, displayLots);
+    }
+
+    private boolean hasValidMinimumQuantity()
+    {
+        final boolean mayHaveMinimum = TimeInForce.FOK != timeInForce && !isForAuction() && !isOneCancelsOther();
+        return mayHaveMinimum && minLots > 0 && minLots <= lots;
     }
 
     // Older decoders throw on a newer reason, and no member may be able to stop a reader of the events.
@@ -281,8 +352,8 @@ final class OrderForm
     private void checkBracket()
     {
         require(!isOneCancelsOther(), RejectReason.INVALID_ORD_TYPE);
-        require((0 == takeProfitTicks || isPrice(takeProfitTicks)) && isGain(side, priceTicks, takeProfitTicks) &&
-            (0 == stopLossLimitTicks || isPrice(stopLossLimitTicks)), RejectReason.INVALID_PRICE);
+        require(isPriceOrNone(takeProfitTicks) && isGain(side, priceTicks, takeProfitTicks) &&
+            isPriceOrNone(stopLossLimitTicks), RejectReason.INVALID_PRICE);
         require((0 == stopLossTicks ? 0 == stopLossLimitTicks : isPrice(stopLossTicks)) &&
             isGain(side, stopLossTicks, priceTicks) && isGain(side, stopLossTicks, takeProfitTicks),
             RejectReason.INVALID_STOP_PRICE);
@@ -299,8 +370,7 @@ final class OrderForm
     {
         priceTicks = command.field(OrderCancelReplaceRequestDecoder.priceTicksEncodingOffset());
         lots = command.field(OrderCancelReplaceRequestDecoder.orderQtyLotsEncodingOffset());
-        if (order.isPlain && isPrice(priceTicks) && isQuantity(lots) && lots > order.cumQty &&
-            (command.hasFieldsFrom(PLAIN_REPLACE_LENGTH, UNSET_REPLACE) || namesOnlyInstrument(command, order)))
+        if (order.isPlain && hasValidPriceAndQuantity() && lots > order.cumQty && hasNoRareTerms(command, order))
         {
             makePlain();
             return RejectReason.NONE;
@@ -308,6 +378,12 @@ final class OrderForm
         isPlain = false;
         hasSpareLot = false;
         return amend(command.decode(replace), orders, order.slot, nowNs);
+    }
+
+    // A replace stays plain if it also names its order's instrument.
+    private boolean hasNoRareTerms(final InboundMessage command, final Order order)
+    {
+        return command.hasFieldsFrom(PLAIN_REPLACE_LENGTH, UNSET_REPLACE) || namesOnlyInstrument(command, order);
     }
 
     private boolean namesOnlyInstrument(final InboundMessage command, final Order order)
@@ -345,8 +421,8 @@ final class OrderForm
             isGain(orders.side(slot), priceTicks, orders.takeProfitTicks(slot)), RejectReason.INVALID_PRICE);
         require(isQuantity(lots), RejectReason.INVALID_QUANTITY);
         require(lots > orders.cumQty(slot), RejectReason.QUANTITY_NOT_ABOVE_FILLED);
-        require((0 == newStopTicks || isWaitingStop && isPrice(newStopTicks)) &&
-            (!isOneCancelsOther || isBeyond(orders.side(slot), stopTicks, priceTicks)),
+        require(0 == newStopTicks || isWaitingStop && isPrice(newStopTicks), RejectReason.INVALID_STOP_PRICE);
+        require(!isOneCancelsOther || isBeyond(orders.side(slot), stopTicks, priceTicks),
             RejectReason.INVALID_STOP_PRICE);
         require(0 == newDisplayLots || orders.isIceberg(slot) && newDisplayLots > 0 && newDisplayLots <= lots,
             RejectReason.INVALID_DISPLAY_QTY);
@@ -416,15 +492,22 @@ final class OrderForm
     /** The same, but also for a waiting stop, which loses its place by any replace. */
     boolean lowersOnlyQuantity(final Orders orders, final Order order)
     {
-        final int slot = order.slot;
-        return priceTicks == order.priceTicks && lots < order.orderQty && (isPlain ||
-            stopTicks == orders.stopTicks(slot) && displayLots == orders.displayQty(slot) &&
-            expireTimeNs == orders.expireTimeNs(slot));
+        return priceTicks == order.priceTicks && lots < order.orderQty &&
+            (isPlain || keepsRareTerms(orders, order.slot));
+    }
+
+    private boolean keepsRareTerms(final Orders orders, final int slot)
+    {
+        return stopTicks == orders.stopTicks(slot) && displayLots == orders.displayQty(slot) &&
+            expireTimeNs == orders.expireTimeNs(slot);
     }
 
     private void require(final boolean isRight, final RejectReason otherwise)
     {
-        reason = RejectReason.NONE != reason || isRight ? reason : otherwise;
+        if (!isRight && RejectReason.NONE == reason)
+        {
+            reason = otherwise;
+        }
     }
 
     // The first stop price of one that trails may come from the market.
@@ -432,11 +515,19 @@ final class OrderForm
     {
         if (0 != trailTicks || 0 != trailBps)
         {
-            return isStop() && !isIfTouched && (0 == stopTicks || isPrice(stopTicks)) &&
-                (0 == trailBps ? isPrice(trailTicks) : 0 == trailTicks && trailBps > 0 && trailBps < 10_000);
+            return isStop() && !isIfTouched && isPriceOrNone(stopTicks) && hasValidTrail();
         }
-        return isOneCancelsOther() ? isBeyond(side, stopTicks, priceTicks) :
-            isStop() ? isPrice(stopTicks) : 0 == stopTicks;
+        if (isOneCancelsOther())
+        {
+            return isBeyond(side, stopTicks, priceTicks);
+        }
+        return isStop() ? isPrice(stopTicks) : 0 == stopTicks;
+    }
+
+    // The distance is given in ticks or in basis points, but not in both.
+    private boolean hasValidTrail()
+    {
+        return 0 == trailBps ? isPrice(trailTicks) : 0 == trailTicks && trailBps > 0 && trailBps < 10_000;
     }
 
     /** Whether a stop price lies on the other side of the market than the limit that rests there. */
@@ -456,6 +547,11 @@ final class OrderForm
         return ticks > 0 && ticks <= Limits.PRICE_TICKS_MAX;
     }
 
+    private static boolean isPriceOrNone(final long ticks)
+    {
+        return 0 == ticks || isPrice(ticks);
+    }
+
     private static boolean isQuantity(final long lots)
     {
         return lots > 0 && lots <= Limits.ORDER_LOTS_MAX;
@@ -467,12 +563,17 @@ final class OrderForm
         return (int)lots - (hasSpareLot ? 1 : 0);
     }
 
-    boolean isMarket()
+    public Side side()
+    {
+        return side;
+    }
+
+    public boolean isMarket()
     {
         return OrdType.MARKET == ordType || OrdType.STOP == ordType;
     }
 
-    boolean isStop()
+    public boolean isStop()
     {
         return OrdType.STOP == ordType || OrdType.STOP_LIMIT == ordType;
     }
@@ -504,7 +605,30 @@ final class OrderForm
         return 0 != trail() || isOneCancelsOther() || isReservedExit && isStop();
     }
 
-    boolean isForAuction()
+    /** Whether it is the entry of a bracket, and reserves the balance and the limits that its exit will need. */
+    boolean reservesExit(final Behaviour behaviour)
+    {
+        return 0 != (takeProfitTicks | stopLossTicks) && behaviour.has(Feature.RESERVED_EXITS);
+    }
+
+    /** Whether a term of it depends on what it would trade at once, which an auction can't tell. */
+    boolean needsContinuousTrading()
+    {
+        final boolean isImmediate = TimeInForce.IOC == timeInForce || TimeInForce.FOK == timeInForce;
+        return isImmediate || 0 != minLots || 0 != amountMinor || PostOnly.NONE != postOnly;
+    }
+
+    public boolean endsWithDay()
+    {
+        return OrderFlags.endsWithDay(timeInForce);
+    }
+
+    public boolean isForClose()
+    {
+        return TimeInForce.AT_THE_CLOSE == timeInForce;
+    }
+
+    public boolean isForAuction()
     {
         return TimeInForce.AT_THE_OPEN == timeInForce || TimeInForce.AT_THE_CLOSE == timeInForce;
     }

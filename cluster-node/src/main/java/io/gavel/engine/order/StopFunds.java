@@ -28,7 +28,7 @@ public final class StopFunds
     private boolean isKept;
 
     /** An order that is not plain has become open, or has ended. */
-    void onListed(final Orders orders, final int slot, final boolean isListed)
+    public void onListed(final Orders orders, final int slot, final boolean isListed)
     {
         if (!isKept)
         {

@@ -19,6 +19,9 @@ import java.util.Arrays;
 public final class Trading
 {
     public final OrderEntry orderEntry;
+    public final Cancels cancels;
+    public final Replaces replaces;
+    public final BracketExits exits;
     public final OpenOrders openOrders;
     private final Venue venue;
     private final EventEncoder events;
@@ -51,7 +54,10 @@ public final class Trading
         trades = new Trades(venue, events, reports, openOrders);
         final FillCheck fillCheck = new FillCheck(venue, openOrders, massCancels);
         matcher = new Matcher(venue, openOrders, trades, fillCheck, massCancels);
-        orderEntry = new OrderEntry(venue, reports, openOrders, matcher, fillCheck, massCancels);
+        orderEntry = new OrderEntry(venue, reports, openOrders, matcher, fillCheck);
+        cancels = new Cancels(venue, reports, openOrders, massCancels);
+        replaces = new Replaces(venue, reports, openOrders, matcher, fillCheck);
+        exits = new BracketExits(venue, reports, openOrders, matcher, fillCheck);
         allowance = new DayAllowance(venue);
         buy = new Order(venue);
         sell = new Order(venue);
@@ -150,7 +156,8 @@ public final class Trading
             final long volumeLots = 0 == priceTicks ? 0 : trade(instrument, priceTicks, solved.volumeLots());
             if (0 != volumeLots)
             {
-                matcher.onAuction(instrument, priceTicks);
+                // Trailing stops follow the price. Those that it reaches wait for continuous trading.
+                instrument.trading().watched().follow(priceTicks);
             }
             if (0 != priceTicks)
             {

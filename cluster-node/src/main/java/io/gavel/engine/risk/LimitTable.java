@@ -163,12 +163,12 @@ public final class LimitTable
     {
         /**
          * A limit; an ORDER_RATE has a burst, and the time when the orders let through so far would be done. In place
-         * of that time, a MAX_OPEN_ORDERS has what is known of an {@link Excess}.
+         * of that time, a MAX_OPEN_ORDERS has what is known of an excess over a shard's share.
          */
         void onLimit(int ownerId, int instrumentId, LimitType type, long value, int burst, long arrivalNs);
     }
 
-    /** The same for a worth limit, with what is known of its owner's {@link Excess}. */
+    /** The same for a worth limit, with what is known of its owner's excess. */
     @FunctionalInterface
     public interface WorthVisitor
     {
@@ -369,7 +369,7 @@ public final class LimitTable
     }
 
     /** The first index from one on whose owner is above his share of open orders or of a worth; else -1. */
-    int nextExcess(final int from, final IntUnaryOperator openOrders, final IntPredicate isAboveWorth)
+    public int nextExcess(final int from, final IntUnaryOperator openOrders, final IntPredicate isAboveWorth)
     {
         for (int index = uncounted.next(from); MarkedRows.END != index; index = uncounted.next(index))
         {
@@ -391,7 +391,7 @@ public final class LimitTable
     }
 
     /** Takes an owner to be above his share on some shards, until each has this change and says otherwise. */
-    void presumeExcess(final int ownerId, final int shardBits, final long copy)
+    public void presumeExcess(final int ownerId, final int shardBits, final long copy)
     {
         final Owner owner = writable(ownerIds.index(ownerId));
         owner.excessShards |= shardBits;
@@ -406,7 +406,7 @@ public final class LimitTable
     }
 
     /** Another shard has no excess from one index on, until that of the owner whom it has found. */
-    void onExcess(final int shardId, final int from, final int found, final long copyCursor)
+    public void onExcess(final int shardId, final int from, final int found, final long copyCursor)
     {
         for (int at = held.countUpTo(found - 1L) - 1; at >= 0 && held.at(at) >= from; at--)
         {

@@ -1,11 +1,9 @@
 package io.gavel.engine.risk;
 
 import io.gavel.engine.Venue;
-import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Participant;
-import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
@@ -41,47 +39,71 @@ public final class PreTradeRisk
     }
 
     /**
-     * Whether one may enter orders at all: NONE, or the switch, of the sender too, the required term or the status that
-     * forbids it.
+     * Whether a participant may enter an order for an account at all. A kill switch can forbid that, also one of the
+     * gateway that sends the order. So can parties that the order has to name, and an account that is not verified.
      *
      * @param partiesWord the second of the order's {@link PartyWords}.
      */
     public RejectReason checkStanding(
         final int accountId, final Participant participant, final int senderId, final long partiesWord)
     {
-        return orStatus(accountId,
-            !venue.killSwitches().isAnyEngaged() && !participant.isRestricted() ? RejectReason.NONE :
-            venue.killSwitches().isShardClosed() ? RejectReason.SHARD_NOT_READY :
-            orTerms(participant, partiesWord, checkSwitches(accountId, participant, senderId)));
+        if (venue.killSwitches().isAnyEngaged() || participant.isRestricted())
+        {
+            final RejectReason reason = checkRestrictions(accountId, participant, senderId, partiesWord);
+            if (RejectReason.NONE != reason)
+            {
+                return reason;
+            }
+        }
+        return checkVerified(accountId);
     }
 
-    private static RejectReason orTerms(final Participant owner, final long partiesWord, final RejectReason reason)
+    private RejectReason checkRestrictions(
+        final int accountId, final Participant participant, final int senderId, final long partiesWord)
     {
-        final int required = owner.terms().required();
+        if (!venue.otherClusters().mayTakeOrders())
+        {
+            return RejectReason.SHARD_NOT_READY;
+        }
+        final RejectReason ofSwitches = checkSwitches(accountId, participant, senderId);
+        if (RejectReason.NONE != ofSwitches)
+        {
+            return ofSwitches;
+        }
+        final int required = participant.terms().required();
         final boolean lacksAny = 0 != required && 0 != (required & ~PartyWords.givenTerms(partiesWord));
-        return RejectReason.NONE == reason && lacksAny ? RejectReason.PARTIES_REQUIRED : reason;
+        return lacksAny ? RejectReason.PARTIES_REQUIRED : RejectReason.NONE;
     }
 
-    /** The same, but only for what cancels open orders too. */
+    /** As {@link #checkStanding}, but only for the causes that also cancel open orders. */
     public RejectReason checkMayHaveOrders(final int accountId, final Participant participant, final int senderId)
     {
-        return !Roles.mayTrade(participant.role()) && venue.behaviour().has(Feature.CONTROLLED_MATCHING) ?
-            RejectReason.NOT_PERMITTED : orStatus(accountId, checkSwitches(accountId, participant, senderId));
+        if (!Roles.mayTrade(participant.role()) && venue.behaviour().has(Feature.CONTROLLED_MATCHING))
+        {
+            return RejectReason.NOT_PERMITTED;
+        }
+        final RejectReason ofSwitches = checkSwitches(accountId, participant, senderId);
+        return RejectReason.NONE != ofSwitches ? ofSwitches : checkVerified(accountId);
     }
 
-    private RejectReason orStatus(final int accountId, final RejectReason reason)
+    private RejectReason checkVerified(final int accountId)
     {
-        return RejectReason.NONE != reason || venue.accounts().isVerified(accountId) ? reason :
-            RejectReason.ACCOUNT_NOT_VERIFIED;
+        return venue.accounts().isVerified(accountId) ? RejectReason.NONE : RejectReason.ACCOUNT_NOT_VERIFIED;
     }
 
     private RejectReason checkSwitches(final int accountId, final Participant participant, final int senderId)
     {
         final KillSwitches switches = venue.killSwitches();
-        return switches.isKilled(Scope.MARKET, 0) ? RejectReason.MARKET_KILLED :
-            switches.isKilled(Scope.PARTICIPANT, participant.participantId()) || participant.isDisabled() ||
-            switches.isKilled(Scope.PARTICIPANT, senderId) ? RejectReason.PARTICIPANT_KILLED :
-            switches.isKilled(Scope.ACCOUNT, accountId) ? RejectReason.ACCOUNT_KILLED : RejectReason.NONE;
+        if (switches.isKilled(Scope.MARKET, 0))
+        {
+            return RejectReason.MARKET_KILLED;
+        }
+        if (switches.isKilled(Scope.PARTICIPANT, participant.participantId()) || participant.isDisabled() ||
+            switches.isKilled(Scope.PARTICIPANT, senderId))
+        {
+            return RejectReason.PARTICIPANT_KILLED;
+        }
+        return switches.isKilled(Scope.ACCOUNT, accountId) ? RejectReason.ACCOUNT_KILLED : RejectReason.NONE;
     }
 
     /**
@@ -144,17 +166,37 @@ public final class PreTradeRisk
         final boolean isBeyondNotional = exceeds(dayMinor, limits[MAX_DAY_NOTIONAL]);
         isWithinDayNotional &= !isBeyondNotional && Long.MAX_VALUE != dayMinor - Math.min(0, notionalMinor);
         // Each limit is compared first: that an order keeps within it is easier to foresee than its side or its sign.
-        return isRestricted ? RejectReason.RESTRICTED_INSTRUMENT :
-            exceeds(wholeLots, limits[MAX_ORDER_LOTS]) ? RejectReason.ORDER_LOTS_LIMIT :
-            exceeds(wholeMinor, limits[MAX_ORDER_NOTIONAL]) ? RejectReason.ORDER_NOTIONAL_LIMIT :
-            exceeds(dayLots, limits[MAX_DAY_LOTS]) && lots > 0 ? RejectReason.DAY_LOTS_LIMIT :
-            isBeyondNotional && (notionalMinor > 0 || isNew) ? RejectReason.DAY_NOTIONAL_LIMIT :
-            LimitTable.NONE != limits[MAX_POSITION_LOTS] && isBuy && lots > 0 &&
-            mostPositionMinor(isOfAccount, rows, lots) > product(limits[MAX_POSITION_LOTS], rows.instrument.lotSize()) ?
-            RejectReason.POSITION_LIMIT :
-            exceeds(openOrders(isOfAccount, rows) + 1L, limits[MAX_OPEN_ORDERS]) && isNew ?
-            RejectReason.OPEN_ORDERS_LIMIT :
-            hasWorth ? checkWorth(isOfAccount, rows, notionalMinor, isNew) : RejectReason.NONE;
+        if (isRestricted)
+        {
+            return RejectReason.RESTRICTED_INSTRUMENT;
+        }
+        if (exceeds(wholeLots, limits[MAX_ORDER_LOTS]))
+        {
+            return RejectReason.ORDER_LOTS_LIMIT;
+        }
+        if (exceeds(wholeMinor, limits[MAX_ORDER_NOTIONAL]))
+        {
+            return RejectReason.ORDER_NOTIONAL_LIMIT;
+        }
+        if (exceeds(dayLots, limits[MAX_DAY_LOTS]) && lots > 0)
+        {
+            return RejectReason.DAY_LOTS_LIMIT;
+        }
+        if (isBeyondNotional && (notionalMinor > 0 || isNew))
+        {
+            return RejectReason.DAY_NOTIONAL_LIMIT;
+        }
+        final long positionLots = limits[MAX_POSITION_LOTS];
+        if (LimitTable.NONE != positionLots && isBuy && lots > 0 &&
+            mostPositionMinor(isOfAccount, rows, lots) > product(positionLots, rows.instrument.lotSize()))
+        {
+            return RejectReason.POSITION_LIMIT;
+        }
+        if (exceeds(openOrders(isOfAccount, rows) + 1L, limits[MAX_OPEN_ORDERS]) && isNew)
+        {
+            return RejectReason.OPEN_ORDERS_LIMIT;
+        }
+        return hasWorth ? checkWorth(isOfAccount, rows, notionalMinor, isNew) : RejectReason.NONE;
     }
 
     // These limits have no reasons of their own, as released event readers fail on a reason that they don't know.
@@ -167,10 +209,12 @@ public final class PreTradeRisk
         final long roomMinor = limits.roomMinor(ownerId, assetId, WorthType.MAX_DAY_WORTH);
         final boolean isBeyondDay = addedMinor > roomMinor || isNew && 0 == roomMinor;
         isWithinDayNotional &= !isBeyondDay;
-
-        return isBeyondDay && (addedMinor > 0 || isNew) ? RejectReason.DAY_NOTIONAL_LIMIT :
-            addedMinor > Math.max(0, limits.roomMinor(ownerId, assetId, WorthType.MAX_OPEN_WORTH)) ?
-            RejectReason.OPEN_ORDERS_LIMIT : RejectReason.NONE;
+        if (isBeyondDay && (addedMinor > 0 || isNew))
+        {
+            return RejectReason.DAY_NOTIONAL_LIMIT;
+        }
+        final long openRoomMinor = Math.max(0, limits.roomMinor(ownerId, assetId, WorthType.MAX_OPEN_WORTH));
+        return addedMinor > openRoomMinor ? RejectReason.OPEN_ORDERS_LIMIT : RejectReason.NONE;
     }
 
     // No limit is -1, which is the highest when it is read as unsigned. No value is below 0.
@@ -203,62 +247,7 @@ public final class PreTradeRisk
                 mostMinor = sum(mostMinor, product(exposures.openBuyLots(row), other.lotSize()));
             }
         }
-        if (travels(instrument.baseAssetId()))
-        {
-            mostMinor = isPositionInDoubt(rows) ? Long.MAX_VALUE : mostMinor;
-            final Participant owner = venue.participants().get(rows.participantId);
-            for (int i = 0; i < (isOfAccount ? 1 : owner.accountCount()); i++)
-            {
-                final int accountId = isOfAccount ? rows.accountId : owner.accountId(i);
-                mostMinor = sum(mostMinor, awayMinor(accountId, instrument.baseAssetId()));
-            }
-        }
-        return mostMinor;
-    }
-
-    private boolean isPositionInDoubt(final OrderRows rows)
-    {
-        return venue.shards().isAnySilent(venue.timeNs()) || CrossingPositions.mayCross(venue, rows);
-    }
-
-    /** Whether a limit has refused an order for want of news from another shard. */
-    public boolean lacksNews(final RejectReason reason, final OrderRows rows)
-    {
-        if (RejectReason.OPEN_ORDERS_LIMIT == reason && venue.behaviour().has(Feature.STRICT_SHARES) ||
-            RejectReason.DAY_NOTIONAL_LIMIT == reason && venue.behaviour().has(Feature.WORTH_LIMITS))
-        {
-            return venue.shards().isAnySilent(venue.timeNs()) &&
-                (venue.accountLimits().isHeld(rows.accountId) || venue.participantLimits().isHeld(rows.participantId));
-        }
-
-        return RejectReason.POSITION_LIMIT == reason && limitsSharedPosition(rows) && isPositionInDoubt(rows);
-    }
-
-    // What is in transit, or on other shards.
-    private long awayMinor(final int accountId, final int assetId)
-    {
-        final Funds funds = venue.accounts().funds();
-        long minor = funds.netSentMinor(accountId, assetId, venue.shards().count());
-        for (int shardId = 0; shardId < venue.shards().count(); shardId++)
-        {
-            minor += funds.partMinor(funds.find(accountId, assetId, shardId));
-        }
-        return Math.max(0, minor);
-    }
-
-    private boolean travels(final int assetId)
-    {
-        return venue.shards().isSharded() && venue.behaviour().has(Feature.NEEDED_FUNDS) &&
-            (!venue.shards().staysAtHome(assetId, venue.instruments()) || venue.hasLeftHome(assetId));
-    }
-
-    /** Whether a buy meets a limit on a position of which other shards may have a part. */
-    public boolean limitsSharedPosition(final OrderRows rows)
-    {
-        final int id = rows.instrument.instrumentId();
-        return (LimitTable.NONE != venue.accountLimits().limit(rows.accountId, id, LimitType.MAX_POSITION_LOTS) ||
-            LimitTable.NONE != venue.participantLimits().limit(rows.participantId, id, LimitType.MAX_POSITION_LOTS)) &&
-            travels(rows.instrument.baseAssetId());
+        return sum(mostMinor, venue.otherClusters().positionElsewhereMinor(rows, isOfAccount));
     }
 
     /** A product of numbers from 0 that stops at the most that a long holds. */

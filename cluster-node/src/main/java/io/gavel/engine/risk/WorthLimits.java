@@ -150,7 +150,7 @@ public final class WorthLimits implements Exposures.Watcher
         return table.isHeld(ownerId) ? Math.min(0, roomMinor) : roomMinor;
     }
 
-    boolean isAboveShare(final int ownerId)
+    public boolean isAboveShare(final int ownerId)
     {
         boolean isAbove = false;
         for (final WorthRow row : table.worth(ownerId))

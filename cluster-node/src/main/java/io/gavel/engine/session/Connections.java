@@ -1,6 +1,5 @@
 package io.gavel.engine.session;
 
-import io.gavel.engine.CutOff;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Limits;
 import io.gavel.engine.Lineage;
@@ -18,8 +17,6 @@ import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
 import io.gavel.schema.*;
 import io.gavel.schema.Role;
-import io.gavel.venue.Feature;
-import io.gavel.venue.ShardMap;
 
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -114,15 +111,8 @@ public final class Connections implements ExpiryQueue.Terms
         }
         final long olderSessionId = connection.ownerSessionId();
         connection.owner().set(sessionId);
-        if (venue.shards().isSharded() && venue.behaviour().has(Feature.LATE_COMMANDS))
-        {
-            session.expectBacklog(isSameVenue, venue.timeNs());
-        }
+        venue.otherClusters().onResume(session, connection, resume, isSameVenue);
         session.resume(connection);
-        if (venue.behaviour().has(Feature.SHARDS))
-        {
-            venue.shards().onResume(connection, 0 != (resume.sdkVersion() & ShardMap.ALL_SHARDS_BIT));
-        }
         run(id(connection, false), 0);
         if (Connection.NO_SESSION != olderSessionId && sessionId != olderSessionId)
         {
@@ -141,14 +131,29 @@ public final class Connections implements ExpiryQueue.Terms
 
     private RejectReason checkResume(final Session session, final Participant participant, final int connectionId)
     {
-        return null == participant ? RejectReason.UNKNOWN_PARTICIPANT :
-            session.isFenced() ? RejectReason.SESSION_FENCED :
-            connectionId < 0 || connectionId >= Limits.CONNECTIONS_PER_PARTICIPANT_MAX ||
-                Session.NO_CONNECTION != session.connectionId() && connectionId != session.connectionId() ?
-                RejectReason.INVALID_CONNECTION :
-            !hasRoomFor(participant, connectionId) ? RejectReason.TOO_MANY :
-            awaitsCatchUp(session, participant.role()) ? RejectReason.RATE_EXCEEDED :
-            session.mayResume(venue.timeNs()) ? RejectReason.NONE : RejectReason.RATE_EXCEEDED;
+        if (null == participant)
+        {
+            return RejectReason.UNKNOWN_PARTICIPANT;
+        }
+        if (session.isFenced())
+        {
+            return RejectReason.SESSION_FENCED;
+        }
+        final boolean hasAnotherConnection =
+            Session.NO_CONNECTION != session.connectionId() && connectionId != session.connectionId();
+        if (connectionId < 0 || connectionId >= Limits.CONNECTIONS_PER_PARTICIPANT_MAX || hasAnotherConnection)
+        {
+            return RejectReason.INVALID_CONNECTION;
+        }
+        if (!hasRoomFor(participant, connectionId))
+        {
+            return RejectReason.TOO_MANY;
+        }
+        if (awaitsCatchUp(session, participant.role()) || !session.mayResume(venue.timeNs()))
+        {
+            return RejectReason.RATE_EXCEEDED;
+        }
+        return RejectReason.NONE;
     }
 
     private boolean hasRoomFor(final Participant participant, final int connectionId)
@@ -169,13 +174,7 @@ public final class Connections implements ExpiryQueue.Terms
     // Every SDK then asks again after a second. So its orders wait as in an election, and are not refused.
     private boolean awaitsCatchUp(final Session session, final Role role)
     {
-        return (Role.TRADER == role || Role.GATEWAY == role) && (venue.shards().isBehind() ? isJustBack() :
-            null == session.connection() && venue.shards().cutOff.holds(venue, resume.venueId() > 0));
-    }
-
-    private boolean isJustBack()
-    {
-        return venue.shards().isBehind() && venue.timeNs() < venue.shards().behindSinceNs() + CutOff.WAIT_NS;
+        return (Role.TRADER == role || Role.GATEWAY == role) && venue.otherClusters().delaysResume(session, resume);
     }
 
     /** A session is gone: its connection has no owner until the next Resume. */
@@ -270,8 +269,7 @@ public final class Connections implements ExpiryQueue.Terms
 
     private long orCleared(final long durationNs)
     {
-        return 0 == durationNs && 0 != venue.shards().ownId && venue.behaviour().has(Feature.WHOLE_FILLS) ?
-            ConnectionTimer.CLEARED : durationNs;
+        return 0 == durationNs ? venue.otherClusters().turnedOffDurationNs() : durationNs;
     }
 
     /** Takes the timers of shard 0 that no client has set here, and emits ConnectionTimerSet. It is safe to repeat. */
@@ -279,7 +277,7 @@ public final class Connections implements ExpiryQueue.Terms
     {
         final TakeOverTimersDecoder.TimersDecoder rows = command.timers();
         RejectReason reason = RejectReason.NONE;
-        while (command.shardId() == venue.shards().ownId && RejectReason.NONE == reason && rows.hasNext())
+        while (RejectReason.NONE == reason && rows.hasNext())
         {
             reason = takeOver(rows.next());
         }
@@ -352,8 +350,7 @@ public final class Connections implements ExpiryQueue.Terms
     {
         if (0 != timer(id).deadlineNs)
         {
-            final boolean mayWait = isJustBack() || venue.shards().cutOff.isSuspected(venue);
-            run(id, venue.timeNs() + timer(id).durationNs + (mayWait ? CutOff.WAIT_NS : 0));
+            run(id, venue.timeNs() + timer(id).durationNs + venue.otherClusters().timerGraceNs());
         }
     }
 

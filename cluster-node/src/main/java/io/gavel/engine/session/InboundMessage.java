@@ -237,6 +237,12 @@ public final class InboundMessage
         return 1 == attempt || FundsCodes.LAST_TRY == attempt;
     }
 
+    /** Whether an order's sender may bring funds from other clusters. Only such a sender says which try it is. */
+    public boolean mayUseOtherClusters()
+    {
+        return 0 != attempt;
+    }
+
     /** Which try an order is, as one of {@link FundsCodes}; below those where it does not say. */
     public int attempt()
     {

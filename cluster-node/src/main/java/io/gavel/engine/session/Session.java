@@ -72,7 +72,7 @@ public final class Session
     }
 
     /** Before {@link #resume}. A client that returns sends what has waited as soon as it has the answer. */
-    void expectBacklog(final boolean wasHereBefore, final long nowNs)
+    public void expectBacklog(final boolean wasHereBefore, final long nowNs)
     {
         backlogUntilNs = wasHereBefore && (null == connection || nowNs < backlogUntilNs) ? nowNs + BACKLOG_NS : 0;
     }

@@ -32,6 +32,7 @@ public final class Positions
         if (shards.isSharded() && isTold(ledger.asset(row)))
         {
             changedRows.addInt(row);
+            venue.dueWork().mark();
         }
     }
 

@@ -13,7 +13,6 @@ import io.gavel.engine.fee.TradedVolumes;
 import io.gavel.engine.order.ClOrdIdUse;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
-import io.gavel.engine.risk.Excess;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.shard.ShardReplies.Asker;
 import io.gavel.schema.ApplyCopiesDecoder;

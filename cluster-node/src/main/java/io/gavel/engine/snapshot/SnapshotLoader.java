@@ -571,7 +571,7 @@ public final class SnapshotLoader
         for (final SnapshotMassCancelsDecoder.MassCancelsDecoder row :
             read(new SnapshotMassCancelsDecoder()).massCancels())
         {
-            (row.cursor() < 0 ? trading.massCancels().recent : trading.massCancels().queue)
+            (row.cursor() < 0 ? venue.shards().recentMassCancels : trading.massCancels().queue)
                 .add(new MassCancel().participant(row.participantId())
                 .connection(row.connection()).account(row.accountId()).instrument(row.instrumentId()).side(row.side())
                 .because(row.execType(), row.reason()).from(row.untilSeq(), row.cursor()));

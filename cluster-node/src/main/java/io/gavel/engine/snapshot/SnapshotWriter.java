@@ -138,7 +138,7 @@ public final class SnapshotWriter extends RecordWriter
         writeStatistics();
         writeIndicatives();
         writeMassCancels(massCancels.queue);
-        writeMassCancels(massCancels.recent);
+        writeMassCancels(venue.shards().recentMassCancels);
         sections.accept(tables.owners::writeLimits);
         sections.accept(tables.owners::writeKilled);
         sections.accept(tables.owners::writeFees);
@@ -398,7 +398,7 @@ public final class SnapshotWriter extends RecordWriter
             final MassCancel massCancel = queue.get(i);
             rows.next().untilSeq(massCancel.untilSeq).participantId(massCancel.participantId)
                 .connection(massCancel.connection).accountId(massCancel.accountId)
-                .instrumentId(massCancel.instrumentId).cursor(queue == massCancels.recent ? -1 : massCancel.cursor)
+                .instrumentId(massCancel.instrumentId).cursor(queue == massCancels.queue ? massCancel.cursor : -1)
                 .side(massCancel.side).execType(massCancel.execType).reason(massCancel.reason);
         });
     }

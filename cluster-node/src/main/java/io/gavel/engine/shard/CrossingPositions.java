@@ -1,4 +1,4 @@
-package io.gavel.engine.risk;
+package io.gavel.engine.shard;
 
 import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
@@ -6,20 +6,21 @@ import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.risk.OrderRows;
 import io.gavel.venue.Feature;
 
 /**
  * A buy may pass a gain on another shard, as one engine takes both if the buy comes first. But if two shards each pass
  * the other's gain, no order of the commands explains it. So a shard's own news of a trader must arrive before his buy.
  */
-public final class CrossingPositions
+final class CrossingPositions
 {
     private CrossingPositions()
     {
     }
 
     /** Whether a position of this buyer is on its way from here, while one in what he buys may be on its way here. */
-    public static boolean mayCross(final Venue venue, final OrderRows rows)
+    static boolean mayCross(final Venue venue, final OrderRows rows)
     {
         if (!venue.behaviour().has(Feature.STRICT_SHARES) || !hasSendings(venue.shards()))
         {

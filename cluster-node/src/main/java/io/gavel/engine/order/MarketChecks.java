@@ -1,0 +1,237 @@
+package io.gavel.engine.order;
+
+import io.gavel.engine.Limits;
+import io.gavel.engine.Venue;
+import io.gavel.engine.fee.FeeSchedule;
+import io.gavel.engine.instrument.Collar;
+import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.instrument.TradingState;
+import io.gavel.engine.instrument.WatchedOrders;
+import io.gavel.schema.OrdType;
+import io.gavel.schema.PostOnly;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Side;
+import io.gavel.schema.TimeInForce;
+import io.gavel.schema.TradingPhase;
+import io.gavel.venue.Feature;
+
+import static io.gavel.schema.RejectReason.NONE;
+
+/**
+ * Checks an order against its market as that is now: the trading phase, the price collar, the best prices and the last
+ * one. Some orders leave a term to the market, such as the first stop price of a trailing stop. These checks fill it
+ * in.
+ */
+final class MarketChecks
+{
+    private final Venue venue;
+    private final FillCheck fillCheck;
+
+    MarketChecks(final Venue venue, final FillCheck fillCheck)
+    {
+        this.venue = venue;
+        this.fillCheck = fillCheck;
+    }
+
+    RejectReason checkNewOrder(final Candidate candidate)
+    {
+        RejectReason reason = checkPhase(candidate);
+        if (NONE != reason)
+        {
+            return reason;
+        }
+        reason = checkPrices(candidate);
+        if (NONE != reason)
+        {
+            return reason;
+        }
+        reason = 0 != candidate.form.amountMinor ? findQuantityOfAmount(candidate) : findFirstStopPrice(candidate);
+        if (NONE != reason)
+        {
+            return reason;
+        }
+        return checkStopWaits(candidate, candidate.form.awaitsRise());
+    }
+
+    RejectReason checkReplace(final Candidate candidate)
+    {
+        RejectReason reason = checkOpen(candidate.instrument);
+        if (NONE != reason)
+        {
+            return reason;
+        }
+        reason = checkPriceOfReplace(candidate);
+        if (NONE != reason)
+        {
+            return reason;
+        }
+        return checkStopWaits(candidate, OrderFlags.awaitsRise(candidate.replaced.flags));
+    }
+
+    /** Passes a price of 0, which means that none is given. */
+    static RejectReason checkCollar(final Instrument instrument, final long priceTicks)
+    {
+        return isOutsideCollar(instrument, priceTicks) ? RejectReason.PRICE_OUTSIDE_COLLAR : NONE;
+    }
+
+    private static boolean isOutsideCollar(final Instrument instrument, final long priceTicks)
+    {
+        final Collar collar = instrument.trading().collar;
+        return 0 != priceTicks && (priceTicks < collar.lowestTicks() || priceTicks > collar.highestTicks());
+    }
+
+    private static RejectReason checkPhase(final Candidate candidate)
+    {
+        final OrderForm form = candidate.form;
+        final TradingPhase phase = candidate.instrument.trading().phase();
+        if (waitsForAuction(candidate) && form.needsContinuousTrading())
+        {
+            return RejectReason.INVALID_FOR_PHASE;
+        }
+        final boolean isBeforeOpening = TradingPhase.PRE_OPEN == phase || TradingPhase.OPENING_AUCTION == phase;
+        if (TimeInForce.AT_THE_OPEN == form.timeInForce && !isBeforeOpening)
+        {
+            return RejectReason.INVALID_FOR_PHASE;
+        }
+        return checkOpen(candidate.instrument);
+    }
+
+    private static boolean waitsForAuction(final Candidate candidate)
+    {
+        return candidate.instrument.trading().isCollecting() || TimeInForce.AT_THE_CLOSE == candidate.form.timeInForce;
+    }
+
+    private static RejectReason checkOpen(final Instrument instrument)
+    {
+        final TradingPhase phase = instrument.trading().phase();
+        if (TradingPhase.HALTED == phase)
+        {
+            return RejectReason.INSTRUMENT_HALTED;
+        }
+        return TradingPhase.CLOSED == phase || TradingPhase.POST_CLOSE == phase ? RejectReason.MARKET_CLOSED : NONE;
+    }
+
+    private RejectReason checkPrices(final Candidate candidate)
+    {
+        final OrderForm form = candidate.form;
+        final Instrument instrument = candidate.instrument;
+        if (isOutsideCollar(instrument, form.takeProfitTicks) || isOutsideCollar(instrument, form.stopLossLimitTicks))
+        {
+            return RejectReason.PRICE_OUTSIDE_COLLAR;
+        }
+        if (OrdType.STOP == form.ordType)
+        {
+            return NONE;
+        }
+        if (OrdType.MARKET == form.ordType)
+        {
+            return waitsForAuction(candidate) ? priceAtEdgeOfCollar(candidate) : NONE;
+        }
+        if (isOutsideCollar(instrument, candidate.priceTicks) || isOutsideCollar(instrument, form.stopLimitTicks))
+        {
+            return RejectReason.PRICE_OUTSIDE_COLLAR;
+        }
+        return checkPostOnly(candidate, form.side, form.stopLossTicks);
+    }
+
+    // An auction needs a limit of every order, so a market order gets the furthest one that the collar allows.
+    private static RejectReason priceAtEdgeOfCollar(final Candidate candidate)
+    {
+        final Collar collar = candidate.instrument.trading().collar;
+        candidate.priceTicks = Side.BUY == candidate.form.side ? collar.highestTicks() : collar.lowestTicks();
+        return collar.hasStaticBand() ? NONE : RejectReason.NO_REFERENCE_PRICE;
+    }
+
+    private RejectReason checkPriceOfReplace(final Candidate candidate)
+    {
+        final Order order = candidate.replaced;
+        if (OrderFlags.isMarket(order.flags))
+        {
+            return NONE;
+        }
+        // An order may keep a price that the collar has left behind.
+        if (isOutsideCollar(candidate.instrument, candidate.priceTicks) && candidate.priceTicks != order.priceTicks)
+        {
+            return RejectReason.PRICE_OUTSIDE_COLLAR;
+        }
+        if (candidate.form.isPlain || candidate.isReduction)
+        {
+            return NONE;
+        }
+        return checkPostOnly(candidate, order.side(), venue.orders().stopLossTicks(order.slot));
+    }
+
+    // A post-only order that would trade is rejected. If it asks for that, it is instead moved to one tick before the
+    // other side's best price.
+    private RejectReason checkPostOnly(final Candidate candidate, final Side side, final long stopLossTicks)
+    {
+        final PostOnly postOnly = candidate.form.postOnly;
+        final TradingState trading = candidate.instrument.trading();
+        final long oppositeTicks = candidate.instrument.book().bestPriceTicks(OpenOrders.opposite(side));
+        if (PostOnly.NONE == postOnly || !trading.isContinuous() || 0 == oppositeTicks)
+        {
+            return NONE;
+        }
+        final boolean isBuy = Side.BUY == side;
+        final boolean wouldTrade =
+            isBuy ? candidate.priceTicks >= oppositeTicks : candidate.priceTicks <= oppositeTicks;
+        if (!wouldTrade)
+        {
+            return NONE;
+        }
+        final long movedTicks = isBuy ? oppositeTicks - 1 : oppositeTicks + 1;
+        final boolean isValidPrice =
+            OrderForm.isPrice(movedTicks) && !isOutsideCollar(candidate.instrument, movedTicks);
+        final boolean reachesStopLoss =
+            venue.behaviour().has(Feature.STRICT_ORDER_TERMS) && !OrderForm.isGain(side, stopLossTicks, movedTicks);
+        if (PostOnly.REJECT == postOnly || !isValidPrice || reachesStopLoss)
+        {
+            return RejectReason.POST_ONLY_WOULD_TRADE;
+        }
+        candidate.priceTicks = movedTicks;
+        return NONE;
+    }
+
+    // An order by amount gets as many lots as that amount trades in the book now.
+    private RejectReason findQuantityOfAmount(final Candidate candidate)
+    {
+        final OrderForm form = candidate.form;
+        final int feeClass = candidate.instrument.trading().feeClass;
+        final int takerRate = venue.fees().rate(candidate.rows.participantId, feeClass, FeeSchedule.TAKER);
+        form.lots = fillCheck.lotsFor(form, candidate.instrument, candidate.rows.accountId, takerRate);
+        if (0 == form.lots)
+        {
+            return RejectReason.AMOUNT_TOO_SMALL;
+        }
+        return form.lots > Limits.ORDER_LOTS_MAX ? RejectReason.INVALID_QUANTITY : NONE;
+    }
+
+    // A trailing stop without a stop price begins at its distance from the reference price.
+    private static RejectReason findFirstStopPrice(final Candidate candidate)
+    {
+        final OrderForm form = candidate.form;
+        if (0 == form.trail() || 0 != form.stopTicks)
+        {
+            return NONE;
+        }
+        final long referenceTicks = candidate.instrument.trading().referenceTicks();
+        if (0 == referenceTicks)
+        {
+            return RejectReason.NO_REFERENCE_PRICE;
+        }
+        form.stopTicks = WatchedOrders.trailed(Side.BUY == form.side, referenceTicks, form.trail());
+        return OrderForm.isPrice(form.stopTicks) ? NONE : RejectReason.INVALID_STOP_PRICE;
+    }
+
+    // A sender may ask for a rejection of a stop that would trigger at once.
+    private static RejectReason checkStopWaits(final Candidate candidate, final boolean awaitsRise)
+    {
+        final OrderForm form = candidate.form;
+        if (form.mustStopWait && 0 != form.stopTicks &&
+            OpenOrders.isReached(awaitsRise, form.stopTicks, candidate.instrument))
+        {
+            return RejectReason.STOP_WOULD_TRIGGER;
+        }
+        return NONE;
+    }
+}
