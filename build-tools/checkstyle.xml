@@ -21,6 +21,11 @@
     <property name="fileExtensions" value="java"/>
   </module>
   <module name="SuppressWarningsFilter"/>
+  <!-- Only the engine's main code is held to short conditions so far. -->
+  <module name="SuppressionSingleFilter">
+    <property name="id" value="longCondition"/>
+    <property name="files" value="^(?!.*[/\\]main[/\\]java[/\\]io[/\\]gavel[/\\]engine[/\\])"/>
+  </module>
   <module name="TreeWalker">
     <module name="SuppressWarningsHolder"/>
     <module name="LeftCurly">
@@ -63,6 +68,15 @@
     <module name="ParameterNumber">
       <property name="max" value="10"/>
       <property name="tokens" value="METHOD_DEF,CTOR_DEF"/>
+    </module>
+    <!-- A condition of five terms needs a name for some of them. This counts the && and || of a whole statement. -->
+    <module name="DescendantToken">
+      <property name="id" value="longCondition"/>
+      <property name="tokens" value="EXPR"/>
+      <property name="limitedTokens" value="LAND,LOR"/>
+      <property name="sumTokenCounts" value="true"/>
+      <property name="maximumNumber" value="3"/>
+      <property name="maximumMessage" value="{0} times &amp;&amp; or || in one statement, expected at most {1}: name a part of it"/>
     </module>
     <module name="MissingJavadocType">
       <property name="scope" value="public"/>

@@ -79,7 +79,8 @@ final class Absence
     {
         final boolean isDue =
             0 != shards.opensAtNs && shards.opensAtNs <= venue.timeNs() && !shards.awaitsLease(venue.timeNs());
-        if (shards.isBehind() && !shards.lacksRoom && (isDue || shards.isRestored() || !shards.isSharded()))
+        final boolean mayEnd = isDue || shards.isRestored() || !shards.isSharded();
+        if (shards.isBehind() && !shards.lacksRoom && mayEnd)
         {
             shards.behindSince(0);
             shards.cutOff.onCaughtUp(venue);

@@ -55,8 +55,13 @@ public final class CutOff
     /** Whether a client that has lost its session would have to wait now. */
     public boolean isSuspected(final Venue venue)
     {
-        return isHealing(venue) || applies(venue) && venue.shards().isAnySilent(venue.timeNs()) &&
-            (isSilenceNew(venue) || venue.timeNs() < waitedNs + WAIT_NS);
+        return isHealing(venue) || applies(venue) && venue.shards().isAnySilent(venue.timeNs()) && isWaiting(venue);
+    }
+
+    // Whether the one wait of this silence has yet to begin, or to end.
+    private boolean isWaiting(final Venue venue)
+    {
+        return isSilenceNew(venue) || venue.timeNs() < waitedNs + WAIT_NS;
     }
 
     /** Whether a trader's or a gateway's new session has to wait. The first one begins the wait for all. */

@@ -37,9 +37,11 @@ public record FundingTerms(
 
     public boolean isValid()
     {
-        return Math.min(minimumMinor, feeMinor) >= 0 && Math.max(minimumMinor, feeMinor) <= FEE_MAX_MINOR &&
-            Math.min(dayLimitMinor, Math.min(approvalAboveMinor, custodianDayLimitMinor)) >= NONE &&
-            destinationWaitNs >= 0 && destinationWaitNs <= WAIT_MAX_NS;
+        final boolean areAmountsValid =
+            Math.min(minimumMinor, feeMinor) >= 0 && Math.max(minimumMinor, feeMinor) <= FEE_MAX_MINOR;
+        final boolean areLimitsValid =
+            Math.min(dayLimitMinor, Math.min(approvalAboveMinor, custodianDayLimitMinor)) >= NONE;
+        return areAmountsValid && areLimitsValid && destinationWaitNs >= 0 && destinationWaitNs <= WAIT_MAX_NS;
     }
 
     /** Whether an amount takes a day's sum above a limit, which may be {@link #NONE}. */

@@ -274,9 +274,9 @@ public final class Ledger extends RowTable
     /** Puts a row back as a snapshot has it. */
     public void restore(final int accountId, final int asset, final long balance, final long heldPart)
     {
-        if (assetIds.index(asset) < 0 || assetIds.index(asset) >= totals.length ||
-            balance < 0 || heldPart < 0 || heldPart > balance ||
-            !canDeposit(asset, balance) || NIL != find(accountId, asset))
+        final boolean isAsset = assetIds.index(asset) >= 0 && assetIds.index(asset) < totals.length;
+        final boolean areAmounts = balance >= 0 && heldPart >= 0 && heldPart <= balance;
+        if (!isAsset || !areAmounts || !canDeposit(asset, balance) || NIL != find(accountId, asset))
         {
             throw new InvariantViolation("snapshot: balance row of account " + accountId + ", asset " + asset +
                 ": balance " + balance + ", held " + heldPart + " is a duplicate or out of its bounds");

@@ -71,25 +71,51 @@ final class AccountCommands
     /** Emits AdminReport, AccountStatusChanged, and what is cancelled where the account may trade no more. */
     void onSetAccountStatus(final SetAccountStatusDecoder command)
     {
-        final Accounts accounts = venue.accounts();
         final int accountId = (int)command.accountId();
         final AccountStatus status = CommandContext.known(AccountStatus.values(), command.statusRaw());
-        final boolean mayReopen = context.isCopy() && venue.behaviour().has(Feature.REOPENED_ACCOUNTS);
-        final RejectReason reason =
-            !accounts.exists(command.accountId()) ? UNKNOWN_ACCOUNT :
-            AccountStatus.NULL_VAL == status ? INVALID_STATUS :
-            AccountStatus.CLOSED == accounts.status(accountId) && !mayReopen ? ACCOUNT_CLOSED :
-            status == accounts.status(accountId) ? ALREADY_SO :
-            AccountStatus.CLOSED != status || context.isCopy() ? NONE :
-            !accounts.isEmpty(accountId) || accountId == venue.fees().accountId() ? ACCOUNT_NOT_EMPTY :
-            venue.behaviour().has(Feature.FUNDING) && accounts.hasDebt(accountId) ? ACCOUNT_NOT_EMPTY :
-            // Only a client of all shards can have seen that it is empty everywhere.
-            venue.shards().isSharded() && !venue.shards().usesAllShards(context.connection()) ? WRONG_SHARD : NONE;
+        final RejectReason reason = checkStatus(command.accountId(), status);
         if (context.answer(0, reason))
         {
             setStatus(accountId, status);
             new ClosedAccounts(venue).check(accountId, events);
         }
+    }
+
+    private RejectReason checkStatus(final long accountId, final AccountStatus status)
+    {
+        if (!venue.accounts().exists(accountId))
+        {
+            return UNKNOWN_ACCOUNT;
+        }
+        if (AccountStatus.NULL_VAL == status)
+        {
+            return INVALID_STATUS;
+        }
+        final AccountStatus before = venue.accounts().status((int)accountId);
+        final boolean mayReopen = context.isCopy() && venue.behaviour().has(Feature.REOPENED_ACCOUNTS);
+        if (AccountStatus.CLOSED == before && !mayReopen)
+        {
+            return ACCOUNT_CLOSED;
+        }
+        if (status == before)
+        {
+            return ALREADY_SO;
+        }
+        return AccountStatus.CLOSED == status && !context.isCopy() ? checkClosing((int)accountId) : NONE;
+    }
+
+    private RejectReason checkClosing(final int accountId)
+    {
+        if (!venue.accounts().isEmpty(accountId) || accountId == venue.fees().accountId())
+        {
+            return ACCOUNT_NOT_EMPTY;
+        }
+        if (venue.behaviour().has(Feature.FUNDING) && venue.accounts().hasDebt(accountId))
+        {
+            return ACCOUNT_NOT_EMPTY;
+        }
+        // Only a client of all shards can have seen that it is empty everywhere.
+        return venue.shards().isSharded() && !venue.shards().usesAllShards(context.connection()) ? WRONG_SHARD : NONE;
     }
 
     /** As {@link #changeStatus}, for a decision that no earlier identity check may undo. */

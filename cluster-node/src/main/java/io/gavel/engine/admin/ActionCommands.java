@@ -129,8 +129,8 @@ final class ActionCommands
     // The action would miss the payments that a restore has lost. Only shard 0 has payments.
     private boolean awaitsCustodian(final int assetId)
     {
-        return venue.behaviour().has(Feature.OWNED_PAYMENTS) && !context.isCopy() && 0 == venue.shards().ownId &&
-            null != venue.custody().asset(assetId) &&
+        final boolean decidesHere = !context.isCopy() && 0 == venue.shards().ownId;
+        return decidesHere && venue.behaviour().has(Feature.OWNED_PAYMENTS) && null != venue.custody().asset(assetId) &&
             venue.custody().asset(assetId).payers.holdsActionsBack(venue.lineage().epoch());
     }
 
@@ -247,13 +247,31 @@ final class ActionCommands
     {
         final boolean pays = terms.paysCash();
         final boolean isCash = assets.exists(terms.cashAssetId()) && terms.cashAssetId() != terms.assetId();
-        return !isCash && (pays || 0 != terms.cashAssetId()) ? UNKNOWN_ASSET :
-            !isAmount(terms.cash()) ? INVALID_AMOUNT :
-            !venue.accounts().exists(payerId) && (pays || 0 != payerId) ? UNKNOWN_ACCOUNT :
-            !pays ? NONE :
-            AccountStatus.CLOSED == venue.accounts().status((int)payerId) ? ACCOUNT_CLOSED :
-            context.isHeldBackByDebt((int)payerId) ? context.heldBack(RejectReason.INSUFFICIENT_BALANCE) :
-            0 == terms.cash().signum() ? NO_REFERENCE_PRICE : checkMeans(terms);
+        if (!isCash && (pays || 0 != terms.cashAssetId()))
+        {
+            return UNKNOWN_ASSET;
+        }
+        if (!isAmount(terms.cash()))
+        {
+            return INVALID_AMOUNT;
+        }
+        if (!venue.accounts().exists(payerId) && (pays || 0 != payerId))
+        {
+            return UNKNOWN_ACCOUNT;
+        }
+        if (!pays)
+        {
+            return NONE;
+        }
+        if (AccountStatus.CLOSED == venue.accounts().status((int)payerId))
+        {
+            return ACCOUNT_CLOSED;
+        }
+        if (context.isHeldBackByDebt((int)payerId))
+        {
+            return context.heldBack(RejectReason.INSUFFICIENT_BALANCE);
+        }
+        return 0 == terms.cash().signum() ? NO_REFERENCE_PRICE : checkMeans(terms);
     }
 
     private static boolean isAmount(final BigDecimal cash)

@@ -91,8 +91,8 @@ final class FeeCommands
     private static boolean areRates(
         final int feeClass, final int maker, final int taker, final int auction, final int rebate)
     {
-        return isClass(feeClass) && FeeSchedule.areRates(maker, taker, auction) &&
-            (0 == rebate || 0 == maker && rebate > 0 && rebate <= FeeSchedule.RATE_MAX);
+        final boolean isRebateValid = 0 == rebate || 0 == maker && rebate > 0 && rebate <= FeeSchedule.RATE_MAX;
+        return isClass(feeClass) && FeeSchedule.areRates(maker, taker, auction) && isRebateValid;
     }
 
     /** Emits AdminReport, FeeTiersSet and FeeTierRatesSet. */

@@ -52,19 +52,45 @@ final class KeyCommands
             command.offset() + AddApiKeyDecoder.kindEncodingOffset(), 1 == command.mayWithdraw());
         final RejectReason form =
             checkNew(key, command.buffer(), command.offset() + AddApiKeyDecoder.keyIdEncodingOffset());
-        final RejectReason reason =
-            !context.hasRoomFor(Table.REFERENCE_DATA, Table.API_KEY_BYTES) && !isReserved(owner, key) ? TOO_MANY :
-            !isOf(command.participantId()) ? NOT_PERMITTED :
-            null == owner ? UNKNOWN_PARTICIPANT :
-            NONE != form ? form :
-            Role.TRADER != owner.role() && (key.mayWithdraw() || !Roles.isOutsideSystem(owner.role())) ? INVALID_ROLE :
-            owner.isDisabled() ? PARTICIPANT_DISABLED :
-            hasExpired(key) ? INVALID_EXPIRE_TIME :
-            hasRoomFor(key) || null != replacedBy(key) ? NONE : TOO_MANY;
+        final RejectReason reason = checkAdding(command.participantId(), owner, key, form);
         if (context.answer(0, reason))
         {
             add(key);
         }
+    }
+
+    private RejectReason checkAdding(
+        final int ownerId, final Participant owner, final ApiKey key, final RejectReason ofForm)
+    {
+        if (!context.hasRoomFor(Table.REFERENCE_DATA, Table.API_KEY_BYTES) && !isReserved(owner, key))
+        {
+            return TOO_MANY;
+        }
+        if (!isOf(ownerId))
+        {
+            return NOT_PERMITTED;
+        }
+        if (null == owner)
+        {
+            return UNKNOWN_PARTICIPANT;
+        }
+        if (NONE != ofForm)
+        {
+            return ofForm;
+        }
+        if (Role.TRADER != owner.role() && (key.mayWithdraw() || !Roles.isOutsideSystem(owner.role())))
+        {
+            return INVALID_ROLE;
+        }
+        if (owner.isDisabled())
+        {
+            return PARTICIPANT_DISABLED;
+        }
+        if (hasExpired(key))
+        {
+            return INVALID_EXPIRE_TIME;
+        }
+        return hasRoomFor(key) || null != replacedBy(key) ? NONE : TOO_MANY;
     }
 
     private boolean isReserved(final Participant owner, final ApiKey key)
@@ -114,8 +140,12 @@ final class KeyCommands
     private boolean mayTellShards()
     {
         final Shards shards = venue.shards();
-        return 0 == shards.ownId && (!shards.isSharded() || !shards.isAnyJoining() &&
-            shards.mayLogCopies(FORGOTTEN_WHEN_TIGHT) && shards.backlog.hasRoomForCustomers());
+        if (0 != shards.ownId)
+        {
+            return false;
+        }
+        return !shards.isSharded() ||
+            !shards.isAnyJoining() && shards.mayLogCopies(FORGOTTEN_WHEN_TIGHT) && shards.backlog.hasRoomForCustomers();
     }
 
     private void forgetExpired(final int countMax)

@@ -125,10 +125,16 @@ final class LedgerCommands
 
     private boolean hasRoomFor(final int accountId, final int assetId)
     {
-        return ledger.canObtain(accountId, assetId) &&
-            (Ledger.NIL != ledger.find(accountId, assetId) ||
-            context.hasRoomFor(Table.BALANCES, Table.BALANCE_BYTES)) &&
-            (!addsRequestKey() || context.hasRoomFor(Table.REFERENCE_DATA, Table.REQUEST_KEY_BYTES));
+        if (!ledger.canObtain(accountId, assetId))
+        {
+            return false;
+        }
+        final boolean addsBalance = Ledger.NIL == ledger.find(accountId, assetId);
+        if (addsBalance && !context.hasRoomFor(Table.BALANCES, Table.BALANCE_BYTES))
+        {
+            return false;
+        }
+        return !addsRequestKey() || context.hasRoomFor(Table.REFERENCE_DATA, Table.REQUEST_KEY_BYTES);
     }
 
     // The operators' keys are few enough not to be counted.
@@ -283,14 +289,7 @@ final class LedgerCommands
         final long quantityLots = !hasUnits ? command.quantityLots() :
             exactly(command.quantityLots(), command.lotSize(), instrument.lotSize());
         final int lots = (int)quantityLots;
-        final RejectReason reason =
-            NONE != known ? known :
-            !hasUnits && 0 != (instrument.trading().predecessorId | instrument.trading().successorId) ?
-                RejectReason.INSTRUMENT_CHANGED :
-            priceTicks <= 0 || priceTicks > Limits.PRICE_TICKS_MAX ? INVALID_PRICE :
-            quantityLots <= 0 || quantityLots > trade.lots() ? INVALID_QUANTITY :
-            priceTicks == trade.priceTicks() && lots == trade.lots() ? ALREADY_SO :
-            plan(priceTicks, lots);
+        final RejectReason reason = NONE != known ? known : checkCorrection(hasUnits, priceTicks, quantityLots);
         if (context.answer(matchId, reason))
         {
             context.events.begin(new TradeCorrectedEncoder()).matchId(matchId).oldPriceTicks(trade.priceTicks())
@@ -301,6 +300,24 @@ final class LedgerCommands
             context.reports.trade(trade, Side.BUY, ExecType.TRADE_CORRECT);
             context.reports.trade(trade, Side.SELL, ExecType.TRADE_CORRECT);
         }
+    }
+
+    private RejectReason checkCorrection(final boolean hasUnits, final long priceTicks, final long lots)
+    {
+        final boolean hasChangedUnits = 0 != (instrument.trading().predecessorId | instrument.trading().successorId);
+        if (!hasUnits && hasChangedUnits)
+        {
+            return RejectReason.INSTRUMENT_CHANGED;
+        }
+        if (priceTicks <= 0 || priceTicks > Limits.PRICE_TICKS_MAX)
+        {
+            return INVALID_PRICE;
+        }
+        if (lots <= 0 || lots > trade.lots())
+        {
+            return INVALID_QUANTITY;
+        }
+        return priceTicks == trade.priceTicks() && lots == trade.lots() ? ALREADY_SO : plan(priceTicks, (int)lots);
     }
 
     // So many steps of one size in steps of another: 0 where that is no whole number above 0.

@@ -88,10 +88,7 @@ final class LimitCommands
         final RejectReason owner = Scope.MARKET == scope ? INVALID_SCOPE : checkOwner(venue, scope, command.ownerId());
         final WorthRow old = NONE == owner ? limits.worth(ownerId, assetId, type) : null;
         final boolean isNew = null == old && value >= 0;
-        final RejectReason reason = NONE != owner ? owner :
-            !venue.assets().exists(assetId) ? RejectReason.UNKNOWN_ASSET :
-            WorthType.NULL_VAL == type || value < LimitTable.NONE || value > WorthLimits.VALUE_MAX ? INVALID_LIMIT :
-            isNew && !(limits.canAddWorth(ownerId) && capacity.hasRoomForLimit(true)) ? TOO_MANY : NONE;
+        final RejectReason reason = NONE != owner ? owner : checkWorthLimit(command, type, limits, isNew);
         if (context.answer(0, reason))
         {
             final boolean isLower = isNew || value >= 0 && value < old.valueMinor;
@@ -106,6 +103,21 @@ final class LimitCommands
             events.begin(new WorthLimitSetEncoder()).valueMinor(value).ownerId(ownerId).assetId(assetId).scope(scope)
                 .worthType(type);
         }
+    }
+
+    private RejectReason checkWorthLimit(
+        final SetWorthLimitDecoder command, final WorthType type, final LimitTable limits, final boolean isNew)
+    {
+        if (!venue.assets().exists(command.assetId()))
+        {
+            return RejectReason.UNKNOWN_ASSET;
+        }
+        final long value = command.valueMinor();
+        if (WorthType.NULL_VAL == type || value < LimitTable.NONE || value > WorthLimits.VALUE_MAX)
+        {
+            return INVALID_LIMIT;
+        }
+        return !isNew || limits.canAddWorth((int)command.ownerId()) && capacity.hasRoomForLimit(true) ? NONE : TOO_MANY;
     }
 
     // They may have used more than their share of a new or lower limit, or the share of a shard that is being filled.
@@ -127,14 +139,18 @@ final class LimitCommands
         return value >= -1 && switch (type)
         {
             case MAX_OPEN_ORDERS -> 0 == instrumentId;
-            case ORDER_RATE -> 0 == instrumentId &&
-                (value < 0 || value <= RATE_MAX && burst >= 1 && burst <= RATE_MAX);
+            case ORDER_RATE -> 0 == instrumentId && (value < 0 || isRate(value, burst));
             case RESTRICTED -> value <= 1;
             case CL_ORD_ID_WINDOW -> venue.behaviour().has(Feature.CL_ORD_ID_WINDOWS) && Scope.PARTICIPANT == scope &&
                 0 == instrumentId && 0 != value;
             case NULL_VAL -> false;
             default -> true;
         };
+    }
+
+    private static boolean isRate(final long perSecond, final int burst)
+    {
+        return perSecond <= RATE_MAX && burst >= 1 && burst <= RATE_MAX;
     }
 
     /** Why a limit or a kill switch can't have this owner; else NONE. */

@@ -116,18 +116,7 @@ final class ListingCommands implements ShardCommands.Listings
         final long lot = command.lotSize();
         final int feeAccountId = venue.fees().accountId();
         final boolean hasFees = FeeSchedule.NO_ACCOUNT != feeAccountId;
-        final RejectReason reason =
-            !context.hasRoomFor(Table.REFERENCE_DATA, Table.INSTRUMENT_BYTES) ? TOO_MANY :
-            !SymbolTable.isSymbol(command.buffer(), symbolAt, venue.behaviour()) ? INVALID_SYMBOL :
-            !isFree(command.buffer(), symbolAt, base, quote) ? DUPLICATE_SYMBOL :
-            !venue.assets().exists(base) || !venue.assets().exists(quote) || base == quote ? UNKNOWN_ASSET :
-            venue.corporateAction().freezes(base) || venue.corporateAction().freezes(quote) ||
-                venue.shards().isMoving(base) ?
-                RejectReason.ACTION_UNDER_WAY :
-            lot <= 0 || lot > Ledger.TOTAL_MAX ? INVALID_LOT_SIZE :
-            tick <= 0 || instruments.tickLotMinor(base, quote, tick, lot) < 0 ? INVALID_TICK_SIZE :
-            !hasIdsFor(1) || hasFees && !balances.canObtain(feeAccountId, quote) ? TOO_MANY :
-            Namesakes.check(context, command.symbol(), base);
+        final RejectReason reason = checkAdding(command, symbolAt);
         if (context.answer(newIds.next(instruments.ids()), reason))
         {
             prepareIds();
@@ -151,6 +140,50 @@ final class ListingCommands implements ShardCommands.Listings
             }
             open(instrument);
         }
+    }
+
+    private RejectReason checkAdding(final AddInstrumentDecoder command, final int symbolAt)
+    {
+        final int base = command.baseAssetId();
+        final int quote = command.quoteAssetId();
+        final long tick = command.tickSize();
+        final long lot = command.lotSize();
+        if (!context.hasRoomFor(Table.REFERENCE_DATA, Table.INSTRUMENT_BYTES))
+        {
+            return TOO_MANY;
+        }
+        if (!SymbolTable.isSymbol(command.buffer(), symbolAt, venue.behaviour()))
+        {
+            return INVALID_SYMBOL;
+        }
+        if (!isFree(command.buffer(), symbolAt, base, quote))
+        {
+            return DUPLICATE_SYMBOL;
+        }
+        if (!venue.assets().exists(base) || !venue.assets().exists(quote) || base == quote)
+        {
+            return UNKNOWN_ASSET;
+        }
+        if (venue.corporateAction().freezes(base) || venue.corporateAction().freezes(quote) ||
+            venue.shards().isMoving(base))
+        {
+            return RejectReason.ACTION_UNDER_WAY;
+        }
+        if (lot <= 0 || lot > Ledger.TOTAL_MAX)
+        {
+            return INVALID_LOT_SIZE;
+        }
+        if (tick <= 0 || instruments.tickLotMinor(base, quote, tick, lot) < 0)
+        {
+            return INVALID_TICK_SIZE;
+        }
+        final int feeAccountId = venue.fees().accountId();
+        final boolean hasFees = FeeSchedule.NO_ACCOUNT != feeAccountId;
+        if (!hasIdsFor(1) || hasFees && !venue.accounts().balances().canObtain(feeAccountId, quote))
+        {
+            return TOO_MANY;
+        }
+        return Namesakes.check(context, command.symbol(), base);
     }
 
     // A first filling brings symbols that were handed over before the venue had shards.
@@ -362,16 +395,30 @@ final class ListingCommands implements ShardCommands.Listings
     {
         final int copies = venue.behaviour().has(Feature.WORTH_LIMITS) ? 2 : 1;
 
-        return venue.corporateAction().freezes(old) ? RejectReason.ACTION_UNDER_WAY :
-            lot <= 0 || lot > Ledger.TOTAL_MAX ? INVALID_LOT_SIZE :
-            tick <= 0 || instruments.tickLotMinor(old.baseAssetId(), old.quoteAssetId(), tick, lot) < 0 ||
-                !context.isCopy() &&
-                (!fits(old, old.trading().lastTicks, tick) || !fits(old, old.trading().collar.referenceTicks(), tick)) ?
-                INVALID_TICK_SIZE :
-            tick == old.tickSize() && lot == old.lotSize() ? ALREADY_SO :
-            !hasIdsFor(1) ||
-                !venue.accountExposures().canCopyTraded(old.instrumentId(), copies) ||
-                !venue.participantExposures().canCopyTraded(old.instrumentId(), copies) ? TOO_MANY : NONE;
+        if (venue.corporateAction().freezes(old))
+        {
+            return RejectReason.ACTION_UNDER_WAY;
+        }
+        if (lot <= 0 || lot > Ledger.TOTAL_MAX)
+        {
+            return INVALID_LOT_SIZE;
+        }
+        if (tick <= 0 || instruments.tickLotMinor(old.baseAssetId(), old.quoteAssetId(), tick, lot) < 0)
+        {
+            return INVALID_TICK_SIZE;
+        }
+        if (!context.isCopy() &&
+            (!fits(old, old.trading().lastTicks, tick) || !fits(old, old.trading().collar.referenceTicks(), tick)))
+        {
+            return INVALID_TICK_SIZE;
+        }
+        if (tick == old.tickSize() && lot == old.lotSize())
+        {
+            return ALREADY_SO;
+        }
+        final boolean hasRoom = hasIdsFor(1) && venue.accountExposures().canCopyTraded(old.instrumentId(), copies) &&
+            venue.participantExposures().canCopyTraded(old.instrumentId(), copies);
+        return hasRoom ? NONE : TOO_MANY;
     }
 
     private static boolean fits(final Instrument old, final long ticks, final long tickSize)

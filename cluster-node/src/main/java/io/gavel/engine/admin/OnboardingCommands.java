@@ -125,15 +125,7 @@ final class OnboardingCommands
         final boolean isReachable = accounts.exists(command.accountId()) &&
             (context.isCopy() || isOnboarded(participants.get(accounts.participantId(accountId))));
         final AccountStatus before = isReachable ? accounts.status(accountId) : AccountStatus.NULL_VAL;
-        // Staff or a debt may have caused a suspension, so only staff ends one.
-        final RejectReason reason =
-            !isReachable ? RejectReason.UNKNOWN_ACCOUNT :
-            AccountStatus.CLOSED == before ? RejectReason.ACCOUNT_CLOSED :
-            AccountStatus.NULL_VAL == status || AccountStatus.CLOSED == status ||
-                AccountStatus.SUSPENDED == before && status != before ? RejectReason.INVALID_STATUS :
-            Fields.isText(command, ReportIdentityCheckDecoder.referenceEncodingOffset(),
-                ReportIdentityCheckDecoder.referenceLength()) && command.reference().indexOf('@') < 0 ?
-                NONE : RejectReason.INVALID_REFERENCE;
+        final RejectReason reason = isReachable ? checkResult(command, before, status) : RejectReason.UNKNOWN_ACCOUNT;
         if (NONE == reason)
         {
             takeCheck(accountId, status, command.reference());
@@ -142,6 +134,24 @@ final class OnboardingCommands
         {
             context.answer(0, reason);
         }
+    }
+
+    private static RejectReason checkResult(
+        final ReportIdentityCheckDecoder command, final AccountStatus before, final AccountStatus status)
+    {
+        if (AccountStatus.CLOSED == before)
+        {
+            return RejectReason.ACCOUNT_CLOSED;
+        }
+        // Staff or a debt may have caused a suspension, so only staff ends one.
+        final boolean endsSuspension = AccountStatus.SUSPENDED == before && status != before;
+        if (AccountStatus.NULL_VAL == status || AccountStatus.CLOSED == status || endsSuspension)
+        {
+            return RejectReason.INVALID_STATUS;
+        }
+        final boolean isText = Fields.isText(command, ReportIdentityCheckDecoder.referenceEncodingOffset(),
+            ReportIdentityCheckDecoder.referenceLength());
+        return isText && command.reference().indexOf('@') < 0 ? NONE : RejectReason.INVALID_REFERENCE;
     }
 
     private void takeCheck(final int accountId, final AccountStatus status, final String reference)

@@ -203,7 +203,8 @@ final class ParticipantCommands
             // A gateway may send for it.
             return isKilled(sender.participantId()) || isKilled(context.connection().participantId());
         }
-        return hasAccessControl() && Permissions.seesAll(sender.role()) && isKilled(sender.participantId()) &&
+        final boolean isKilledStaff = Permissions.seesAll(sender.role()) && isKilled(sender.participantId());
+        return hasAccessControl() && isKilledStaff &&
             (Role.OPERATOR != sender.role() || hasActingOperatorBeside(sender.participantId()));
     }
 

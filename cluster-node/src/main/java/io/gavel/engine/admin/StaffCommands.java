@@ -61,14 +61,7 @@ final class StaffCommands
         final Participant participant = participants.get(id);
         final Rule rule = new Rule(
             CommandContext.known(LogonKind.values(), command.kindRaw()), command.factorId(), command.subject());
-        final RejectReason reason =
-            null == participant ? UNKNOWN_PARTICIPANT :
-            context.isCopy() && LogonKind.NULL_VAL != rule.kind() ? checkRule(id, rule) :
-            0 != rule.factorId() || !rule.subject().isEmpty() ? INVALID_CREDENTIAL :
-            !rule.fits(participant.role()) ? INVALID_ROLE :
-            LogonKind.PROVIDER == rule.kind() && !Passes.canHaveOne(participant) ? INVALID_ROLE :
-            rule.kind() == staff.rule(id).kind() ? ALREADY_SO :
-            id == context.participantId() && staff.needsPass(participant) ? NOT_PERMITTED : checkRule(id, rule);
+        final RejectReason reason = null == participant ? UNKNOWN_PARTICIPANT : checkLogon(participant, rule);
         if (context.answer(0, reason))
         {
             // An emergency logon has no session that has not raised the alert.
@@ -79,6 +72,28 @@ final class StaffCommands
             set(participant, rule);
             access.passes.endAllOf(id);
         }
+    }
+
+    private RejectReason checkLogon(final Participant participant, final Rule rule)
+    {
+        final int id = participant.participantId();
+        if (context.isCopy() && LogonKind.NULL_VAL != rule.kind())
+        {
+            return checkRule(id, rule);
+        }
+        if (0 != rule.factorId() || !rule.subject().isEmpty())
+        {
+            return INVALID_CREDENTIAL;
+        }
+        if (!rule.fits(participant.role()) || LogonKind.PROVIDER == rule.kind() && !Passes.canHaveOne(participant))
+        {
+            return INVALID_ROLE;
+        }
+        if (rule.kind() == staff.rule(id).kind())
+        {
+            return ALREADY_SO;
+        }
+        return id == context.participantId() && staff.needsPass(participant) ? NOT_PERMITTED : checkRule(id, rule);
     }
 
     /** Emits AdminReport, LogonSet, and PassSet for each pass that ends. */

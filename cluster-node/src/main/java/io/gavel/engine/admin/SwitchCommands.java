@@ -81,12 +81,7 @@ final class SwitchCommands
         final int instrumentId = command.instrumentId();
         final long accountId = command.accountId();
         final Side side = CommandContext.known(Side.values(), command.sideRaw());
-        final RejectReason reason =
-            MassCancel.ANY != participantId && null == venue.participants().get(participantId) ? UNKNOWN_PARTICIPANT :
-            0 != instrumentId && null == venue.instruments().get(instrumentId) ? UNKNOWN_INSTRUMENT :
-            0 != accountId && !venue.accounts().exists(accountId) ? UNKNOWN_ACCOUNT :
-            Side.NULL_VAL == side && CommandContext.NULL_RAW != command.sideRaw() ? INVALID_SIDE :
-            !massCancels.canBegin(MassCancel.ANY) ? CANCEL_UNDER_WAY : NONE;
+        final RejectReason reason = checkFilter(command, side);
         if (context.answer(massCancels.mayTakeLonger(participantId, accountId) ? 1 : 0, reason))
         {
             massCancels.begin(new MassCancel()
@@ -94,6 +89,27 @@ final class SwitchCommands
                 .instrument(0 == instrumentId ? MassCancel.ANY : venue.instruments().newestId(instrumentId)).side(side)
                 .because(ExecType.CANCELED, CancelReason.MASS_CANCEL));
         }
+    }
+
+    private RejectReason checkFilter(final CancelOrdersDecoder command, final Side side)
+    {
+        if (MassCancel.ANY != command.participantId() && null == venue.participants().get(command.participantId()))
+        {
+            return UNKNOWN_PARTICIPANT;
+        }
+        if (0 != command.instrumentId() && null == venue.instruments().get(command.instrumentId()))
+        {
+            return UNKNOWN_INSTRUMENT;
+        }
+        if (0 != command.accountId() && !venue.accounts().exists(command.accountId()))
+        {
+            return UNKNOWN_ACCOUNT;
+        }
+        if (Side.NULL_VAL == side && CommandContext.NULL_RAW != command.sideRaw())
+        {
+            return INVALID_SIDE;
+        }
+        return massCancels.canBegin(MassCancel.ANY) ? NONE : CANCEL_UNDER_WAY;
     }
 
     private void decide(final Scope scope, final long ownerId, final boolean isEngaged, final long stopKey)
@@ -109,12 +125,22 @@ final class SwitchCommands
         final int after = isDirect ? all & COPIED | own << DIRECT_SHIFT : own;
         final RejectReason owner = context.isOfTrader() ?
             checkOwnSwitch(scope, ownerId, isEngaged) : LimitCommands.checkOwner(venue, scope, ownerId);
-        final RejectReason reason =
-            NONE != owner ? owner :
-            all == after ? (0 == shards.ownId && isDirect && !isEngaged && 0 != all ? RejectReason.SHARD_NOT_READY :
-                RejectReason.ALREADY_SO) :
-            isEngaged && Scope.PARTICIPANT == scope && participants.isLastOperator(id) ? RejectReason.LAST_OPERATOR :
-            NONE;
+        final RejectReason reason;
+        if (NONE != owner)
+        {
+            reason = owner;
+        }
+        else if (all == after)
+        {
+            final boolean releasesCopiedSwitch = isDirect && !isEngaged && 0 != all;
+            reason = 0 == shards.ownId && releasesCopiedSwitch ? RejectReason.SHARD_NOT_READY : RejectReason.ALREADY_SO;
+        }
+        else
+        {
+            final boolean killsLastOperator =
+                isEngaged && Scope.PARTICIPANT == scope && participants.isLastOperator(id);
+            reason = killsLastOperator ? RejectReason.LAST_OPERATOR : NONE;
+        }
         final boolean mayTakeLonger = isEngaged && massCancels.mayTakeLonger(
             Scope.PARTICIPANT == scope ? id : MassCancel.ANY, Scope.ACCOUNT == scope ? id : MassCancel.ANY);
         if (context.answer(mayTakeLonger ? 1 : 0, reason))

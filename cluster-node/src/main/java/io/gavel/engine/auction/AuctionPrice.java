@@ -46,9 +46,10 @@ public final class AuctionPrice
     /** Adds a price of the book, above those before, with the lots that rest at exactly this price. */
     public void add(final long ticks, final long buyLotsAtPrice, final long sellLotsAtPrice)
     {
-        if (ticks <= (0 == count ? 0 : prices[count - 1]) || count >= Limits.ORDERS_MAX ||
-            buyLotsAtPrice < 0 || sellLotsAtPrice < 0 ||
-            buyLotsAtPrice > Long.MAX_VALUE - buyLots || sellLotsAtPrice > Long.MAX_VALUE - sellLots)
+        final boolean isNextPrice = ticks > (0 == count ? 0 : prices[count - 1]) && count < Limits.ORDERS_MAX;
+        final boolean areLotsValid = buyLotsAtPrice >= 0 && buyLotsAtPrice <= Long.MAX_VALUE - buyLots &&
+            sellLotsAtPrice >= 0 && sellLotsAtPrice <= Long.MAX_VALUE - sellLots;
+        if (!isNextPrice || !areLotsValid)
         {
             throw new InvariantViolation("auction: price " + ticks + " with " + buyLotsAtPrice + " lots to buy and " +
                 sellLotsAtPrice + " to sell is not above the one before, or more than a book has");

@@ -51,11 +51,23 @@ public final class Admission
         final Participant participant, final boolean mayStay, final boolean needsLevel, final boolean needsExposure,
         final boolean needsBalance)
     {
-        return mayStay && !admits(Table.ORDERS, Table.ORDER_BYTES, participant) ? RejectReason.ORDERS_FULL :
-            needsLevel && !hasRoomForLevel(participant) ? RejectReason.PRICE_LEVELS_FULL :
-            needsExposure && !admits(Table.EXPOSURES, 2 * Table.EXPOSURE_BYTES, participant) ||
-            needsBalance && !admits(Table.BALANCES, 2 * Table.BALANCE_BYTES, participant) ?
-            RejectReason.TOO_MANY : RejectReason.NONE;
+        if (mayStay && !admits(Table.ORDERS, Table.ORDER_BYTES, participant))
+        {
+            return RejectReason.ORDERS_FULL;
+        }
+        if (needsLevel && !hasRoomForLevel(participant))
+        {
+            return RejectReason.PRICE_LEVELS_FULL;
+        }
+        if (needsExposure && !admits(Table.EXPOSURES, 2 * Table.EXPOSURE_BYTES, participant))
+        {
+            return RejectReason.TOO_MANY;
+        }
+        if (needsBalance && !admits(Table.BALANCES, 2 * Table.BALANCE_BYTES, participant))
+        {
+            return RejectReason.TOO_MANY;
+        }
+        return RejectReason.NONE;
     }
 
     public boolean hasRoomForLevel(final Participant participant)

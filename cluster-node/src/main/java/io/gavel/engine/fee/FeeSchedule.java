@@ -221,7 +221,11 @@ public final class FeeSchedule
     /** Whether each rate is 0..{@link #RATE_MAX}. */
     public static boolean areRates(final int maker, final int taker, final int auction)
     {
-        return maker >= 0 && maker <= RATE_MAX && taker >= 0 && taker <= RATE_MAX &&
-            auction >= 0 && auction <= RATE_MAX;
+        return isRate(maker) && isRate(taker) && isRate(auction);
+    }
+
+    private static boolean isRate(final int rate)
+    {
+        return rate >= 0 && rate <= RATE_MAX;
     }
 }

@@ -72,8 +72,9 @@ public final class DepositCommands
         {
             reverse(known);
         }
-        if (REVERSED == status && null != known && CREDITED == known.status() && isSame(command, known) &&
-            NONE == checks.checkNamed(command.custodianId()) &&
+        final boolean reversesCredit =
+            REVERSED == status && null != known && CREDITED == known.status() && isSame(command, known);
+        if (reversesCredit && NONE == checks.checkNamed(command.custodianId()) &&
             NONE == checks.checkAccount(command.accountId(), command.trader()))
         {
             bookings.holds.afterReport(paymentId, known.instruction().accountId(), known.instruction().assetId());

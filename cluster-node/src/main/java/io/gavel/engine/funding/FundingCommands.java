@@ -47,21 +47,11 @@ public final class FundingCommands
     {
         final FundingTerms terms =
             FundingTerms.of(command.buffer(), command.offset() + SetFundingTermsDecoder.minimumMinorEncodingOffset());
-        final Participant custodian = venue.participants().get(terms.custodianId());
-        final boolean hasCustodian = FundingTerms.NONE != terms.custodianId();
         final Custody.FundedAsset before = custody.asset(terms.assetId());
         final boolean changesPayer = checks.arePaymentsOwned() && 0 == venue.shards().ownId &&
             terms.custodianId() != custody.custodianOf(terms.assetId());
         final boolean retiresPayer = changesPayer && null != before;
-        final RejectReason reason =
-            !venue.assets().exists(terms.assetId()) ? RejectReason.UNKNOWN_ASSET :
-            hasCustodian && null == custodian ? RejectReason.UNKNOWN_PARTICIPANT :
-            hasCustodian && !context.isCopy() && Role.CUSTODIAN != custodian.role() ? RejectReason.INVALID_ROLE :
-            !terms.isValid() ? RejectReason.INVALID_FUNDING_TERMS :
-            terms.feeMinor() > 0 && FeeSchedule.NO_ACCOUNT == venue.fees().accountId() ? RejectReason.NO_FEE_ACCOUNT :
-            retiresPayer && hasCustodian && !before.payers.hasRoomForChange() ? RejectReason.NOT_RECONCILED :
-            null != before || context.hasRoomFor(Table.REFERENCE_DATA, Table.FUNDING_TERMS_BYTES) ||
-                context.reserve.coversExit() ? NONE : RejectReason.TOO_MANY;
+        final RejectReason reason = checkTerms(terms, before, retiresPayer);
         if (context.answer(0, reason))
         {
             if (retiresPayer)
@@ -81,6 +71,40 @@ public final class FundingCommands
             final FundingTermsSetEncoder event = context.events.begin(new FundingTermsSetEncoder());
             terms.encode(event.buffer(), event.offset() + FundingTermsSetEncoder.minimumMinorEncodingOffset());
         }
+    }
+
+    private RejectReason checkTerms(
+        final FundingTerms terms, final Custody.FundedAsset before, final boolean retiresPayer)
+    {
+        final Participant custodian = venue.participants().get(terms.custodianId());
+        final boolean hasCustodian = FundingTerms.NONE != terms.custodianId();
+        if (!venue.assets().exists(terms.assetId()))
+        {
+            return RejectReason.UNKNOWN_ASSET;
+        }
+        if (hasCustodian && null == custodian)
+        {
+            return RejectReason.UNKNOWN_PARTICIPANT;
+        }
+        if (hasCustodian && !context.isCopy() && Role.CUSTODIAN != custodian.role())
+        {
+            return RejectReason.INVALID_ROLE;
+        }
+        if (!terms.isValid())
+        {
+            return RejectReason.INVALID_FUNDING_TERMS;
+        }
+        if (terms.feeMinor() > 0 && FeeSchedule.NO_ACCOUNT == venue.fees().accountId())
+        {
+            return RejectReason.NO_FEE_ACCOUNT;
+        }
+        if (retiresPayer && hasCustodian && !before.payers.hasRoomForChange())
+        {
+            return RejectReason.NOT_RECONCILED;
+        }
+        final boolean hasRoom = null != before || context.hasRoomFor(Table.REFERENCE_DATA, Table.FUNDING_TERMS_BYTES) ||
+            context.reserve.coversExit();
+        return hasRoom ? NONE : RejectReason.TOO_MANY;
     }
 
     private void appoint(final Payers payers, final int custodianId)

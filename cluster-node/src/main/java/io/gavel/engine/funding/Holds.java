@@ -38,12 +38,18 @@ final class Holds
     void afterReport(final long paymentId, final int accountId, final int assetId)
     {
         if (context.venue.behaviour().has(Feature.HELD_REVERSALS) && OBSTACLES.contains(context.reason()) &&
-            !debtors.holds.contains(paymentId) && debtors.holds.count() < Limits.HOLDS_MAX &&
-            (debtors.holds.count() < RESERVED_HOLDS || context.hasRoomFor(Table.BALANCES, Table.DEBT_BYTES)))
+            !debtors.holds.contains(paymentId) && hasRoomForHold())
         {
             debtors.hold(paymentId, Ledger.key(accountId, assetId));
             new SharedDebts(context.venue).wakeCouriers();
         }
+    }
+
+    private boolean hasRoomForHold()
+    {
+        final int count = debtors.holds.count();
+        return count < Limits.HOLDS_MAX &&
+            (count < RESERVED_HOLDS || context.hasRoomFor(Table.BALANCES, Table.DEBT_BYTES));
     }
 
     void onBooked(final long paymentId, final PaymentStatus status)

@@ -212,7 +212,8 @@ public final class Placements
         final boolean isAmbiguous = isEarly && doubts.isAmbiguous(assetId, context.participantId());
         final boolean isStranger = RejectReason.NOT_PERMITTED == context.reason() && 0 == namedId;
         final boolean waits = null != custody.asset(assetId) && checks.isUnreconciled(assetId);
-        if (checks.arePaymentsPlaced() && waits && payerId > 0 && (isAhead || isAmbiguous || isStranger || differs))
+        final boolean raisesDoubt = isAhead || isAmbiguous || isStranger || differs;
+        if (checks.arePaymentsPlaced() && waits && payerId > 0 && raisesDoubt)
         {
             custody.asset(assetId).payers.onRefused(payerId,
                 isAhead ? Payers.ListState.AHEAD : Payers.ListState.REFUSED, checks.ownsFromId(),

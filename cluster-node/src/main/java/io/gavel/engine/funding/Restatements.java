@@ -79,8 +79,9 @@ public final class Restatements
         if (NONE != form || null != known && !isSame)
         {
             context.answer(0, NONE != form ? form : UNKNOWN_PAYMENT);
-            final boolean differs = null != known && venue.behaviour().has(Feature.EXACT_REPEATS) &&
-                (NONE == form || RejectReason.UNKNOWN_ACCOUNT == form || RejectReason.ACCOUNT_NOT_OWNED == form);
+            final boolean isWellFormed =
+                NONE == form || RejectReason.UNKNOWN_ACCOUNT == form || RejectReason.ACCOUNT_NOT_OWNED == form;
+            final boolean differs = null != known && venue.behaviour().has(Feature.EXACT_REPEATS) && isWellFormed;
             placements.onRefused(version, Fields.given(command.custodianId()), differs);
         }
         else if (null == known)
@@ -104,7 +105,8 @@ public final class Restatements
         {
             restateEnded(known, outcome);
         }
-        if (outcome.takesMoney() && (null == known || isSame) && null != custody.asset(assetId) &&
+        final boolean isLostOrSame = null == known || isSame;
+        if (outcome.takesMoney() && isLostOrSame && null != custody.asset(assetId) &&
             isCredible(command, known, outcome))
         {
             bookings.holds.afterReport(command.paymentId(), (int)command.accountId(), assetId);
@@ -119,23 +121,27 @@ public final class Restatements
         {
             return false;
         }
+        if (null == known)
+        {
+            return command.paymentId() > 0 && venue.lineage().events().isLost(command.paymentId());
+        }
 
-        return null == known ? command.paymentId() > 0 && venue.lineage().events().isLost(command.paymentId()) :
-            TAKEN != known.status() && isNews(known, outcome.status) && hasTermsOf(known.instruction(), command) &&
+        return TAKEN != known.status() && isNews(known, outcome.status) && hasTermsOf(known.instruction(), command) &&
             WRONG_PAYMENT_STATUS != checkClaim(known, outcome);
     }
 
     private static boolean isNews(final Payment known, final PaymentStatus status)
     {
-        return COMPLETED != known.status() && status != known.status() &&
-            (COMPLETED == status || TAKEN == status && FAILED != known.status());
+        final boolean isLaterStatus = COMPLETED == status || TAKEN == status && FAILED != known.status();
+        return COMPLETED != known.status() && status != known.status() && isLaterStatus;
     }
 
     // A list need not have the tag.
     private boolean hasTermsOf(final Payment.Instruction known, final RestateWithdrawalDecoder command)
     {
-        return known.address().equals(command.address()) && known.clientId().equals(command.clientId()) &&
-            (command.tag().isEmpty() || known.tag().equals(command.tag())) &&
+        final boolean hasSameDestination =
+            known.address().equals(command.address()) && (command.tag().isEmpty() || known.tag().equals(command.tag()));
+        return hasSameDestination && known.clientId().equals(command.clientId()) &&
             checks.meansAmount(known.assetId(), known.feeMinor(), command.assetId(), command.feeMinor());
     }
 
@@ -157,17 +163,32 @@ public final class Restatements
         final RejectReason named = checks.checkNamed(command.custodianId());
         final RejectReason account = checks.checkAccount(command.accountId(), command.trader());
         final boolean isStaffsNo = DECLINED == status && checks.arePaymentsOwned() && !checks.isOfCustodian();
+        if (NONE != named)
+        {
+            return named;
+        }
+        if (!checks.arePaymentsOwned() && !checks.isUnreconciled(command.assetId()))
+        {
+            return RejectReason.ALREADY_SO;
+        }
+        if (NONE != account)
+        {
+            return account;
+        }
+        if (!Fields.isAmount(command.amountMinor()) || command.feeMinor() < 0 ||
+            command.feeMinor() > FundingTerms.FEE_MAX_MINOR)
+        {
+            return RejectReason.INVALID_AMOUNT;
+        }
+        if (!Fields.isDestination(command, RestateWithdrawalDecoder.addressEncodingOffset()) ||
+            !Fields.isText(command, RestateWithdrawalDecoder.clientIdEncodingOffset(),
+            RestateWithdrawalDecoder.clientIdLength()))
+        {
+            return RejectReason.INVALID_REFERENCE;
+        }
 
-        return NONE != named ? named :
-            !checks.arePaymentsOwned() && !checks.isUnreconciled(command.assetId()) ? RejectReason.ALREADY_SO :
-            NONE != account ? account :
-            !Fields.isAmount(command.amountMinor()) || command.feeMinor() < 0 ||
-                command.feeMinor() > FundingTerms.FEE_MAX_MINOR ? RejectReason.INVALID_AMOUNT :
-            !Fields.isDestination(command, RestateWithdrawalDecoder.addressEncodingOffset()) ||
-                !Fields.isText(command, RestateWithdrawalDecoder.clientIdEncodingOffset(),
-                RestateWithdrawalDecoder.clientIdLength()) ? RejectReason.INVALID_REFERENCE :
-            WithdrawalCommands.checkReported(
-                isStaffsNo ? FAILED : status, command, RestateWithdrawalDecoder.referenceEncodingOffset());
+        return WithdrawalCommands.checkReported(
+            isStaffsNo ? FAILED : status, command, RestateWithdrawalDecoder.referenceEncodingOffset());
     }
 
     private boolean isOfThisEpoch(final long eventId)

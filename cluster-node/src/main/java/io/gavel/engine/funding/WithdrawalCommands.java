@@ -385,14 +385,18 @@ public final class WithdrawalCommands
         {
             days.countForCustodian(instruction.assetId(), instruction.amountMinor(), false);
         }
-        else if (wasTaken && FAILED == status && checks.arePaymentsOwned() && isToday(withdrawal.changedNs()) &&
-            checks.isCustodian(withdrawal.custodianId()))
+        else if (wasTaken && FAILED == status && countsForCustodiansDay(withdrawal))
         {
             days.count(
                 withdrawal.custodianId(), instruction.assetId(), new FundingDays.Day(0, -instruction.amountMinor(), 0));
         }
         carryOut(bookings.change(withdrawal, status, wasTaken ? withdrawal.custodianId() : payerId,
             reference.isEmpty() ? withdrawal.reference() : reference));
+    }
+
+    private boolean countsForCustodiansDay(final Payment taken)
+    {
+        return checks.arePaymentsOwned() && isToday(taken.changedNs()) && checks.isCustodian(taken.custodianId());
     }
 
     /** Ends the hold of a withdrawal that has just got its last status. */

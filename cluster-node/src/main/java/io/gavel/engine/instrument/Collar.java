@@ -24,9 +24,13 @@ public record Collar(long referenceTicks, int staticBandBps, int dynamicBandBps,
     /** Whether everything is in its range. */
     public boolean isValid()
     {
-        return referenceTicks >= 0 && referenceTicks <= Limits.PRICE_TICKS_MAX && pauseNs >= 0 &&
-            staticBandBps >= 0 && staticBandBps <= BAND_BPS_MAX &&
-            dynamicBandBps >= 0 && dynamicBandBps <= BAND_BPS_MAX;
+        final boolean isReferenceValid = referenceTicks >= 0 && referenceTicks <= Limits.PRICE_TICKS_MAX;
+        return isReferenceValid && pauseNs >= 0 && isBand(staticBandBps) && isBand(dynamicBandBps);
+    }
+
+    private static boolean isBand(final long bps)
+    {
+        return bps >= 0 && bps <= BAND_BPS_MAX;
     }
 
     /** Whether there is a static band: both a band and a reference are set. */

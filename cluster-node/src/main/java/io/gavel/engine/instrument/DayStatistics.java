@@ -58,8 +58,9 @@ public final class DayStatistics
         final long low = turnoverLow + priceTicks * lots;
         final long high = turnoverHigh + Math.multiplyHigh(priceTicks, lots) +
             (Long.compareUnsigned(low, turnoverLow) < 0 ? 1 : 0);
-        if (priceTicks <= 0 || priceTicks > Limits.PRICE_TICKS_MAX || 0 == lots ||
-            Math.abs(lots) > Limits.ORDER_LOTS_MAX || volume < 0 || high < 0)
+        final boolean isPrice = priceTicks > 0 && priceTicks <= Limits.PRICE_TICKS_MAX;
+        final boolean isQuantity = 0 != lots && Math.abs(lots) <= Limits.ORDER_LOTS_MAX;
+        if (!isPrice || !isQuantity || volume < 0 || high < 0)
         {
             throw new InvariantViolation("day statistics: " + lots + " lots at " + priceTicks +
                 " ticks are out of bounds: volume " + volumeLots + ", trades " + tradeCount);
@@ -153,11 +154,14 @@ public final class DayStatistics
     {
         final BigInteger sum = turnover(sumHigh, sumLow);
         final BigInteger lots = BigInteger.valueOf(volume);
-        final boolean isNone = 0 == open && 0 == high && 0 == low && 0 == close && 0 == trades;
+        final boolean hasNoPrices = 0 == open && 0 == high && 0 == low && 0 == close;
+        final boolean isNone = hasNoPrices && 0 == trades;
         final boolean isOrdered = 0 < low && low <= Math.min(open, close) && Math.max(open, close) <= high &&
             high <= Limits.PRICE_TICKS_MAX;
-        if (!isNone && !isOrdered || volume < trades || trades < 0 || (0 == trades) != (0 == volume) ||
-            lots.compareTo(sum) > 0 || sum.compareTo(lots.multiply(BigInteger.valueOf(Limits.PRICE_TICKS_MAX))) > 0)
+        final boolean volumeFitsTrades = trades >= 0 && volume >= trades && (0 == trades) == (0 == volume);
+        final boolean turnoverFitsVolume =
+            lots.compareTo(sum) <= 0 && sum.compareTo(lots.multiply(BigInteger.valueOf(Limits.PRICE_TICKS_MAX))) <= 0;
+        if (!isNone && !isOrdered || !volumeFitsTrades || !turnoverFitsVolume)
         {
             throw new InvariantViolation("snapshot: expected figures of a day, actual open " + open + ", high " + high +
                 ", low " + low + ", close " + close + ", volume " + volume + ", turnover " + sum + " of " + trades);

@@ -67,14 +67,12 @@ final class FillCheck
         lastTicks = ofOrder.trading().lastTicks;
         cashMinor = order.paysAsItTrades() ? venue.accounts().balances().available(orders.quoteRow(slot)) : -1;
         OpenOrders.begin(allowance, order);
-        if (SelfTradePrevention.NONE == orders.prevention(slot) && cashMinor < 0 && !allowance.isLimited() &&
-            0 == ofOrder.trading().collar.dynamicBandBps() && !massCancels.mayBar() &&
-            book.lotsAvailable(orders.side(slot), limitTicks, lots) >= lots)
+        if (dependsOnlyOnBook(slot) && book.lotsAvailable(orders.side(slot), limitTicks, lots) >= lots)
         {
             return true;
         }
         int resting = book.first(OpenOrders.opposite(orders.side(slot)));
-        while (Orders.NIL != resting && !isOver && traded < lots && left > 0 && visited < Limits.DRY_RUN_MAX)
+        while (Orders.NIL != resting && goesOn(lots) && visited < Limits.DRY_RUN_MAX)
         {
             final long priceTicks = venue.pool().priceTicks(resting);
             if (isBuy ? priceTicks > limitTicks : priceTicks < limitTicks)
@@ -94,6 +92,19 @@ final class FillCheck
         return traded >= lots;
     }
 
+    // Whether nothing but a lack of lots could stop the match, so that it need not be tried order by order.
+    private boolean dependsOnlyOnBook(final int slot)
+    {
+        final boolean isBoundByMeans = cashMinor >= 0 || allowance.isLimited();
+        return !isBoundByMeans && SelfTradePrevention.NONE == venue.orders().prevention(slot) &&
+            0 == instrument.trading().collar.dynamicBandBps() && !massCancels.mayBar();
+    }
+
+    private boolean goesOn(final int lots)
+    {
+        return !isOver && traded < lots && left > 0;
+    }
+
     private void add(final int slot, final int peak, final int leaves)
     {
         if (count == slots.length)
@@ -111,7 +122,7 @@ final class FillCheck
     {
         final Orders orders = venue.orders();
         final SelfTradePrevention prevention = orders.prevention(aggressor.slot);
-        for (int i = 0; i < count && !isOver && traded < lots && left > 0; i++)
+        for (int i = 0; i < count && goesOn(lots); i++)
         {
             if (massCancels.isBarred(slots[i]))
             {

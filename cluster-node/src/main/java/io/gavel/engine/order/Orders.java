@@ -909,8 +909,12 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
     /** Whether it has terms for which an ExecutionReport has no field. */
     boolean hasMoreTerms(final int slot)
     {
-        return OrderFlags.hasMoreTerms(flags(slot)) || hasRareTerms(slot) &&
-            (0 != (minQty(slot) | expireTimeNs(slot)) || isWatched(slot) && 0 != (trail(slot) | stopLimitTicks(slot)));
+        return OrderFlags.hasMoreTerms(flags(slot)) || hasRareTerms(slot) && hasMoreRareTerms(slot);
+    }
+
+    private boolean hasMoreRareTerms(final int slot)
+    {
+        return 0 != (minQty(slot) | expireTimeNs(slot)) || isWatched(slot) && 0 != (trail(slot) | stopLimitTicks(slot));
     }
 
     private boolean hasRareTerms(final int slot)

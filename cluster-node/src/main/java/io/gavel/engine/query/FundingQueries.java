@@ -66,11 +66,9 @@ final class FundingQueries
             (venue.behaviour().has(Feature.PLACED_PAYMENTS) ? PaymentView.UNPLACED : PaymentView.OPEN).value();
         final boolean isOfOthers = view >= PaymentView.CHANGED.value() && view <= viewMax ||
             PaymentView.OF_TRADER.value() == view && query.participantId() != asker.participantId();
-        final RejectReason reason =
-            !seesAll && Role.CUSTODIAN != asker.role() && (!isTrader || isOfOthers) ? RejectReason.NOT_PERMITTED :
-            0 != venue.shards().ownId ? RejectReason.WRONG_SHARD :
-            !isKind || view < PaymentView.BY_ID.value() || view > viewMax ?
-                RejectReason.MALFORMED_COMMAND : RejectReason.NONE;
+        final boolean mayAsk = seesAll || Role.CUSTODIAN == asker.role() || isTrader && !isOfOthers;
+        final boolean isWellFormed = isKind && view >= PaymentView.BY_ID.value() && view <= viewMax;
+        final RejectReason reason = check(mayAsk, isWellFormed);
         if (RejectReason.NONE == reason)
         {
             gather(query);
@@ -78,6 +76,19 @@ final class FundingQueries
         final boolean asksForOne = PaymentView.BY_ID.value() == view || PaymentView.BY_REFERENCE.value() == view;
 
         return RejectReason.NONE == reason && asksForOne && found.isEmpty() ? RejectReason.UNKNOWN_PAYMENT : reason;
+    }
+
+    private RejectReason check(final boolean mayAsk, final boolean isWellFormed)
+    {
+        if (!mayAsk)
+        {
+            return RejectReason.NOT_PERMITTED;
+        }
+        if (0 != venue.shards().ownId)
+        {
+            return RejectReason.WRONG_SHARD;
+        }
+        return isWellFormed ? RejectReason.NONE : RejectReason.MALFORMED_COMMAND;
     }
 
     private void gather(final PaymentQueryDecoder query)
@@ -175,9 +186,13 @@ final class FundingQueries
     // A custodian takes the open payments for its own unfinished work.
     private boolean isWanted(final PaymentQueryDecoder query, final Payment payment)
     {
-        return (0 == query.assetId() || query.assetId() == payment.instruction().assetId()) &&
-            (PaymentKind.NULL_VAL == query.kind() || query.kind() == payment.instruction().kind()) &&
-            (PaymentView.UNPLACED != query.view() || new Doubts(venue).isUnplaced(payment)) &&
+        final boolean isOfAsset = 0 == query.assetId() || query.assetId() == payment.instruction().assetId();
+        final boolean isOfKind = PaymentKind.NULL_VAL == query.kind() || query.kind() == payment.instruction().kind();
+        if (!isOfAsset || !isOfKind)
+        {
+            return false;
+        }
+        return (PaymentView.UNPLACED != query.view() || new Doubts(venue).isUnplaced(payment)) &&
             isShown(payment, PaymentView.OPEN == query.view());
     }
 

@@ -786,9 +786,7 @@ public final class Queries
         for (int count = 0; place < stop && count < PAGE_ROWS && reply.limit() <= LAST_ORDER_OFFSET; place++)
         {
             final int slot = null == own ? place : own[place];
-            if (venue.isOpen(slot) && isVisible(slot) &&
-                (0 == query.instrumentId() || venue.orders().instrumentId(slot) == query.instrumentId()) &&
-                (0 == query.accountId() || venue.accountId(slot) == query.accountId()))
+            if (venue.isOpen(slot) && isVisible(slot) && isAskedFor(query, slot))
             {
                 encode(slot, reply, rows);
                 count++;
@@ -796,6 +794,12 @@ public final class Queries
         }
         rows.resetCountToIndex();
         send(reply.nextCursor(place == places ? 0 : null == own ? place : own[place]));
+    }
+
+    private boolean isAskedFor(final OpenOrdersQueryDecoder query, final int slot)
+    {
+        return (0 == query.instrumentId() || venue.orders().instrumentId(slot) == query.instrumentId()) &&
+            (0 == query.accountId() || venue.accountId(slot) == query.accountId());
     }
 
     private boolean isVisible(final int slot)

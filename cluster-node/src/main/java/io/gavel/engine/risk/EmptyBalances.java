@@ -54,7 +54,8 @@ public final class EmptyBalances
         for (int row = ledger.first(accountId); NIL != row && left > 0; left--)
         {
             final int next = ledger.next(row);
-            if (row != keptRow && 0 == ledger.balance(row) && !isNeeded(venue, accountId, ledger.asset(row)) &&
+            final boolean isEmpty = row != keptRow && 0 == ledger.balance(row);
+            if (isEmpty && !isNeeded(venue, accountId, ledger.asset(row)) &&
                 (!mayHaveOrders || isIdle(venue, accountId, ledger.asset(row))))
             {
                 forgetPlace(venue, accountId, ledger.asset(row));

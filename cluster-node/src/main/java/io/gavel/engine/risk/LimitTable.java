@@ -209,9 +209,12 @@ public final class LimitTable
     {
         final boolean isRate = LimitType.ORDER_RATE == type;
         final int index = ownerIds.index(ownerId);
-        if (index < 0 || index > Limits.ACCOUNTS_MAX && !ownerIds.has(ownerId) || instrumentId < 0 ||
-            instrumentId > Limits.INSTRUMENTS_MAX || LimitType.NULL_VAL == type || isRate && 0 != instrumentId ||
-            value < NONE || NONE != value && (burst < (isRate ? 1 : 0) || !canSet(ownerId, instrumentId, type)))
+        final boolean isOwner = index >= 0 && (index <= Limits.ACCOUNTS_MAX || ownerIds.has(ownerId));
+        final boolean isInstrument =
+            isRate ? 0 == instrumentId : instrumentId >= 0 && instrumentId <= Limits.INSTRUMENTS_MAX;
+        final boolean namesLimit = isOwner && isInstrument && LimitType.NULL_VAL != type;
+        final boolean isValue = NONE == value || value > NONE && burst >= (isRate ? 1 : 0);
+        if (!namesLimit || !isValue || NONE != value && !canSet(ownerId, instrumentId, type))
         {
             throw new InvariantViolation("limit " + type + " of owner " + ownerId + " in instrument " + instrumentId +
                 ", value " + value + ", burst " + burst + ", is out of its bounds, or one of more than " + rowsMax);
@@ -614,8 +617,9 @@ public final class LimitTable
         final int ownerId, final int instrumentId, final LimitType type, final long value, final int burst,
         final long arrivalNs)
     {
-        if (value < 0 || LimitType.NULL_VAL == type || NONE != get(ownerId, instrumentId, type) || arrivalNs < 0 ||
-            LimitType.ORDER_RATE != type && LimitType.MAX_OPEN_ORDERS != type && 0 != arrivalNs)
+        final boolean hasState = LimitType.ORDER_RATE == type || LimitType.MAX_OPEN_ORDERS == type;
+        final boolean isStateValid = hasState ? arrivalNs >= 0 : 0 == arrivalNs;
+        if (value < 0 || LimitType.NULL_VAL == type || NONE != get(ownerId, instrumentId, type) || !isStateValid)
         {
             throw new InvariantViolation("snapshot: limit " + type + " of owner " + ownerId + " in instrument " +
                 instrumentId + ", value " + value + ", arrival " + arrivalNs + ", is there already or no limit");

@@ -48,8 +48,17 @@ public final class OrderRows
     /** Whether those that are not there can be made. */
     public boolean canObtain()
     {
-        return areAllThere || (NIL != quote && NIL != base || venue.accounts().balances().roomFor(2)) &&
-            (NIL != accountExposure || venue.accountExposures().hasRoom()) &&
+        return areAllThere || canObtainBalances() && canObtainExposures();
+    }
+
+    private boolean canObtainBalances()
+    {
+        return !needsBalance() || venue.accounts().balances().roomFor(2);
+    }
+
+    private boolean canObtainExposures()
+    {
+        return (NIL != accountExposure || venue.accountExposures().hasRoom()) &&
             (NIL != participantExposure || venue.participantExposures().hasRoom());
     }
 

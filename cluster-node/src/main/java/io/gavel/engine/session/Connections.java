@@ -291,9 +291,10 @@ public final class Connections implements ExpiryQueue.Terms
         final int connectionId = row.connectionId();
         final boolean isOfTrader = EVERY_CONNECTION == connectionId;
         final boolean isDeadMan = 0 != row.deadlineNs();
-        if (null == owner || connectionId < EVERY_CONNECTION ||
-            connectionId >= Limits.CONNECTIONS_PER_PARTICIPANT_MAX ||
-            row.durationNs() < TIMEOUT_MIN_NS || row.durationNs() > DURATION_MAX_NS)
+        final boolean isConnection =
+            connectionId >= EVERY_CONNECTION && connectionId < Limits.CONNECTIONS_PER_PARTICIPANT_MAX;
+        final boolean isDuration = row.durationNs() >= TIMEOUT_MIN_NS && row.durationNs() <= DURATION_MAX_NS;
+        if (null == owner || !isConnection || !isDuration)
         {
             return RejectReason.MALFORMED_COMMAND;
         }

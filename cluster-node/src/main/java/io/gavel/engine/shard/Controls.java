@@ -80,8 +80,8 @@ public final class Controls
     {
         final byte[] own = shards.controls.change(control);
 
-        return venue.behaviour().has(Feature.LATE_COMMANDS) && own.length > 0 && read(own).stops &&
-            (0 == key || key != read(own).key);
+        final boolean hasStop = venue.behaviour().has(Feature.LATE_COMMANDS) && own.length > 0 && read(own).stops;
+        return hasStop && (0 == key || key != read(own).key);
     }
 
     /** Notes a client's change, as a Halt, a ResumeTrading or a SetSwitch. */

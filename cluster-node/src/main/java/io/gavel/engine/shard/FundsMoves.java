@@ -62,10 +62,16 @@ public final class FundsMoves
     // funds arrive, as nobody can withdraw what is between two shards.
     private boolean hasRoomFor(final int accountId, final int assetId, final int shardId, final boolean isExit)
     {
-        return Funds.NIL != funds.find(accountId, assetId, shardId) ||
-            funds.roomFor(1) && ledger.canObtain(accountId, assetId) &&
-            (admission.hasRoomFor(Table.BALANCES, Table.FUNDS_BYTES + Table.BALANCE_BYTES, owner(accountId)) ||
-            isExit && new Reserve(venue).coversExit());
+        if (Funds.NIL != funds.find(accountId, assetId, shardId))
+        {
+            return true;
+        }
+        if (!funds.roomFor(1) || !ledger.canObtain(accountId, assetId))
+        {
+            return false;
+        }
+        return admission.hasRoomFor(Table.BALANCES, Table.FUNDS_BYTES + Table.BALANCE_BYTES, owner(accountId)) ||
+            isExit && new Reserve(venue).coversExit();
     }
 
     private Participant owner(final int accountId)

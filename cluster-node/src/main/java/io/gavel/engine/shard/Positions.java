@@ -39,8 +39,8 @@ public final class Positions
     // A share that moves goes there as a whole.
     private boolean isTold(final int assetId)
     {
-        return null != venue.instruments().firstOfBase(assetId) && !shards.isHome(assetId) &&
-            venue.behaviour().has(Feature.TOLD_POSITIONS) &&
+        final boolean isTradedElsewhere = null != venue.instruments().firstOfBase(assetId) && !shards.isHome(assetId);
+        return isTradedElsewhere && venue.behaviour().has(Feature.TOLD_POSITIONS) &&
             !(shards.isMoving(assetId) && shards.staysAtHome(assetId, venue.instruments()));
     }
 

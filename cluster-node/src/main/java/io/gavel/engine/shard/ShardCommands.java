@@ -163,8 +163,7 @@ public final class ShardCommands
                 controls.onCommand(command.bytes(), NONE != reason);
             }
         }
-        else if (NONE == reason && !context.hasLoggedCopy() && shards.isSharded() && command.reach().crossesShards() &&
-            shards.mayLogCopy())
+        else if (NONE == reason && needsCopy(command) && shards.mayLogCopy())
         {
             final boolean isTimed = venue.hasVersionedControls() &&
                 (AdminCommand.SET_PHASE == command.adminCommand() || AdminCommand.CLOSE_DAY == command.adminCommand());
@@ -188,6 +187,11 @@ public final class ShardCommands
                 placeWithFormerBearer(assetId);
             }
         }
+    }
+
+    private boolean needsCopy(final InboundMessage command)
+    {
+        return !context.hasLoggedCopy() && shards.isSharded() && command.reach().crossesShards();
     }
 
     private void placeWithFormerBearer(final int assetId)
@@ -220,8 +224,9 @@ public final class ShardCommands
     /** Makes an empty cluster the shard that its first filling is for. False where it has anything of its own. */
     public boolean join(final long firstVenueId, final int sourceShardId, final long digest)
     {
-        final boolean isBlank = 0 == venue.assets().count() && 0 == venue.accounts().count() &&
-            1 == venue.participants().count() && 0 == sourceShardId && firstVenueId != venue.lineage().venueId();
+        final boolean isEmpty =
+            0 == venue.assets().count() && 0 == venue.accounts().count() && 1 == venue.participants().count();
+        final boolean isBlank = isEmpty && 0 == sourceShardId && firstVenueId != venue.lineage().venueId();
         if (isBlank)
         {
             // No shard has this id. It learns its own from the filling.
@@ -343,8 +348,10 @@ public final class ShardCommands
     {
         final AdminCommand command = copy.adminCommand();
 
-        return TERMS_OF_A_MOVE.contains(command) || AdminCommand.HALT == command && 0 != shards.arrivalDay ||
-            copy.reach().crossesShards() && AdminCommand.KILL != command && AdminCommand.RELEASE != command;
+        final boolean isTermOfMove =
+            TERMS_OF_A_MOVE.contains(command) || AdminCommand.HALT == command && 0 != shards.arrivalDay;
+        final boolean isKillSwitch = AdminCommand.KILL == command || AdminCommand.RELEASE == command;
+        return isTermOfMove || copy.reach().crossesShards() && !isKillSwitch;
     }
 
     /** Emits AdminReport and ShardsChanged. A shard that is there gets the members. */
@@ -353,17 +360,7 @@ public final class ShardCommands
         final Peer known = shards.find(command.venueId());
         final String members = command.members();
         final long firstSlot = shards.slotsEndOfFirst() - (long)command.slotRanges() * ShardMap.SLOTS_PER_RANGE;
-        final boolean isFirst = 0 == shards.ownId;
-        final RejectReason reason =
-            !isMembers(members) || command.venueId() <= 0 || isFirst && command.venueId() == venue.lineage().venueId() ?
-                INVALID_SHARD :
-            null != known && known.members.equals(members) ? ALREADY_SO :
-            shards.isAnyJoining() && !context.isCopy() ? SHARD_NOT_READY :
-            shards.membersLength() + members.length() > MEMBERS_CHARACTERS_MAX ? TOO_MANY :
-            null != known ? NONE :
-            0 != shards.moveId ? ACTION_UNDER_WAY :
-            command.slotRanges() < 1 || firstSlot < Math.max(1, isFirst ? venue.pool().slotCount() : 0) ?
-            INVALID_SHARD : NONE;
+        final RejectReason reason = checkShard(command, members, known, firstSlot);
         if (!context.answer(null != known ? known.shardId : Math.max(1, shards.count()), reason))
         {
             return;
@@ -388,6 +385,38 @@ public final class ShardCommands
             add(command.venueId(), members, (int)firstSlot);
         }
         tellMap();
+    }
+
+    private RejectReason checkShard(
+        final AddShardDecoder command, final String members, final Peer known, final long firstSlot)
+    {
+        final boolean isFirst = 0 == shards.ownId;
+        if (!isMembers(members) || command.venueId() <= 0 || isFirst && command.venueId() == venue.lineage().venueId())
+        {
+            return INVALID_SHARD;
+        }
+        if (null != known && known.members.equals(members))
+        {
+            return ALREADY_SO;
+        }
+        if (shards.isAnyJoining() && !context.isCopy())
+        {
+            return SHARD_NOT_READY;
+        }
+        if (shards.membersLength() + members.length() > MEMBERS_CHARACTERS_MAX)
+        {
+            return TOO_MANY;
+        }
+        if (null != known)
+        {
+            return NONE;
+        }
+        if (0 != shards.moveId)
+        {
+            return ACTION_UNDER_WAY;
+        }
+        final int usedSlots = isFirst ? venue.pool().slotCount() : 0;
+        return command.slotRanges() < 1 || firstSlot < Math.max(1, usedSlots) ? INVALID_SHARD : NONE;
     }
 
     private void add(final long venueId, final String members, final int firstSlot)
@@ -430,8 +459,9 @@ public final class ShardCommands
     {
         // A restore may have lost the end of its filling,
         // and reconciling has then repeated the funds that it got.
-        final boolean mayRemove = shards.isAnyJoining() && 0 == shards.get(shards.count() - 1).sentSeq &&
-            (!context.isCopy() || shards.count() > 2 && shards.ownId < shards.count() - 1);
+        final boolean hasGotNothing = shards.isAnyJoining() && 0 == shards.get(shards.count() - 1).sentSeq;
+        final boolean mayRemove =
+            hasGotNothing && (!context.isCopy() || shards.count() > 2 && shards.ownId < shards.count() - 1);
         if (context.answer(0, mayRemove ? NONE : INVALID_SHARD))
         {
             shards.removeNewest();
@@ -446,22 +476,9 @@ public final class ShardCommands
         final int targetId = command.shardId();
         final int sourceId = shards.homeOf(assetId);
         final List<Instrument> listed = venue.instruments().listedAnywhere(assetId);
-        final boolean isUnused = !context.isCopy() && 0 == sourceId && listed.isEmpty() &&
-            formerBearers(assetId).isEmpty() &&
-            0 == venue.accounts().balances().rowCountIn(assetId) && 0 == shards.formerHomesOf(assetId) &&
-            (!venue.behaviour().has(Feature.WHOLE_FILLS) || 0 == venue.assets().actionLog().newestToMove(assetId));
+        final boolean isUnused = !context.isCopy() && 0 == sourceId && listed.isEmpty() && hasNoPast(assetId);
         final List<byte[]> timers = context.isCopy() ? List.of() : TimerCopies.before(venue, targetId);
-        final RejectReason reason =
-            !venue.assets().exists(assetId) ? RejectReason.UNKNOWN_ASSET :
-            targetId < 0 || targetId >= Math.max(1, shards.count()) ? INVALID_SHARD :
-            targetId == sourceId ? ALREADY_SO :
-            0 != shards.moveId && !isUnused || venue.corporateAction().freezes(assetId) ? ACTION_UNDER_WAY :
-            !timers.isEmpty() && !shards.mayLogCopies(timers.size() + copiesMax(AdminCommand.MOVE_ASSET)) ?
-            SHARD_NOT_READY :
-            !listings.hasIdsFor(listed.size()) ||
-                !listed.isEmpty() &&
-                !context.hasRoomFor(Table.REFERENCE_DATA, listed.size() * Table.INSTRUMENT_BYTES) ?
-                TOO_MANY : NONE;
+        final RejectReason reason = checkMove(command, isUnused, listed.size(), timers.size());
         // These copies come first, as the move's id is its place among them.
         if (NONE == reason)
         {
@@ -503,6 +520,48 @@ public final class ShardCommands
         tellMap(assetId);
         listed.forEach((each) -> each.trading().leftByMoveId = isWhole && sourceId == shards.ownId ? shards.moveId : 0);
         listed.forEach(listings::move);
+    }
+
+    // Whether an asset has no balances, and has never had instruments, another home or a corporate action.
+    private boolean hasNoPast(final int assetId)
+    {
+        if (!formerBearers(assetId).isEmpty() || 0 != shards.formerHomesOf(assetId))
+        {
+            return false;
+        }
+        return 0 == venue.accounts().balances().rowCountIn(assetId) &&
+            (!venue.behaviour().has(Feature.WHOLE_FILLS) || 0 == venue.assets().actionLog().newestToMove(assetId));
+    }
+
+    private RejectReason checkMove(
+        final MoveAssetDecoder command, final boolean isUnused, final int instrumentCount, final int timerCount)
+    {
+        final int assetId = command.assetId();
+        final int targetId = command.shardId();
+        if (!venue.assets().exists(assetId))
+        {
+            return RejectReason.UNKNOWN_ASSET;
+        }
+        if (targetId < 0 || targetId >= Math.max(1, shards.count()))
+        {
+            return INVALID_SHARD;
+        }
+        if (targetId == shards.homeOf(assetId))
+        {
+            return ALREADY_SO;
+        }
+        if (0 != shards.moveId && !isUnused || venue.corporateAction().freezes(assetId))
+        {
+            return ACTION_UNDER_WAY;
+        }
+        if (timerCount > 0 && !shards.mayLogCopies(timerCount + copiesMax(AdminCommand.MOVE_ASSET)))
+        {
+            return SHARD_NOT_READY;
+        }
+        final boolean hasRoom = listings.hasIdsFor(instrumentCount) &&
+            (0 == instrumentCount ||
+            context.hasRoomFor(Table.REFERENCE_DATA, instrumentCount * Table.INSTRUMENT_BYTES));
+        return hasRoom ? NONE : TOO_MANY;
     }
 
     public void onSetLease(final SetLeaseDecoder command)

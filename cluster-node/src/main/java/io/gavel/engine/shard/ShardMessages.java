@@ -258,9 +258,7 @@ public final class ShardMessages
                 pages.offers(cursor / 2, (it) -> 0 != cursor % 2 || commands.controls.isUrgent(it)));
             return NONE;
         }
-        if (shards.copies.cursor() < 0 || (0 != query.moveId() ?
-            query.moveId() != shards.moveId || shards.moveSourceId != shards.ownId || !shards.isReady() :
-            cursor >= 0 && (cursor < shards.copies.firstCursor() || cursor > shards.copies.cursor())))
+        if (shards.copies.cursor() < 0 || !hasCopiesFor(query.moveId(), cursor))
         {
             return SHARD_NOT_READY;
         }
@@ -278,6 +276,15 @@ public final class ShardMessages
         }
 
         return NONE;
+    }
+
+    private boolean hasCopiesFor(final long moveId, final long cursor)
+    {
+        if (0 != moveId)
+        {
+            return moveId == shards.moveId && shards.moveSourceId == shards.ownId && shards.isReady();
+        }
+        return cursor < 0 || cursor >= shards.copies.firstCursor() && cursor <= shards.copies.cursor();
     }
 
     private RejectReason onApplyCopies(final ApplyCopiesDecoder message)

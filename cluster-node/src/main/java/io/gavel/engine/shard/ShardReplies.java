@@ -180,11 +180,16 @@ final class ShardReplies
     // The indexes of the rows whose asset trades on the other shard, but for a share that moves there as a whole.
     private int[] withPositions(final int[] rows)
     {
-        return Ints.all(0, rows.length, (i) -> venue.behaviour().has(Feature.NEEDED_FUNDS) &&
-            shards.homeOf(funds.assetId(rows[i])) == funds.shardId(rows[i]) &&
-            !(shards.isMoving(funds.assetId(rows[i])) &&
-            shards.staysAtHome(funds.assetId(rows[i]), venue.instruments())) &&
-            null != venue.instruments().firstOfBase(funds.assetId(rows[i])));
+        return Ints.all(0, rows.length, (i) -> venue.behaviour().has(Feature.NEEDED_FUNDS) && tellsPosition(rows[i]));
+    }
+
+    // Whether a row of funds goes to the home of a traded asset, which needs each account's position for its limits.
+    private boolean tellsPosition(final int row)
+    {
+        final int assetId = funds.assetId(row);
+        final boolean movesWhole = shards.isMoving(assetId) && shards.staysAtHome(assetId, venue.instruments());
+        return shards.homeOf(assetId) == funds.shardId(row) && !movesWhole &&
+            null != venue.instruments().firstOfBase(assetId);
     }
 
     /** A page of all rows with a shard, which may be empty although more follow. */
