@@ -19,6 +19,7 @@
     <module>schema</module>
     <module>test-support</module>
     <module>server-support</module>
+    <module>engine</module>
     <module>cluster-node</module>
     <module>client-sdk</module>
     <module>itch</module>
@@ -118,6 +119,23 @@
         <groupId>io.gavel</groupId>
         <artifactId>test-support</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gavel</groupId>
+        <artifactId>test-support</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.gavel</groupId>
+        <artifactId>engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gavel</groupId>
+        <artifactId>engine</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.gavel</groupId>

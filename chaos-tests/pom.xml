@@ -31,6 +31,16 @@
       <artifactId>cluster-node</artifactId>
       <type>test-jar</type>
     </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>test-support</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>engine</artifactId>
+      <type>test-jar</type>
+    </dependency>
     <!-- The memory of a journal that dies at any store, by which the simulation kills its brokers. -->
     <dependency>
       <groupId>io.gavel</groupId>

@@ -8,7 +8,7 @@
     <version>0.5.0-SNAPSHOT</version>
   </parent>
   <artifactId>cluster-node</artifactId>
-  <description>The matching state machine and the Aeron Cluster node around it.</description>
+  <description>The Aeron Cluster node around the matching engine.</description>
 
   <properties>
     <!-- Its tests often wait for servers. -->
@@ -20,6 +20,10 @@
     <dependency>
       <groupId>io.gavel</groupId>
       <artifactId>schema</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>engine</artifactId>
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
@@ -48,8 +52,15 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <groupId>io.gavel</groupId>
+      <artifactId>test-support</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>engine</artifactId>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -114,6 +114,18 @@
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
+      <artifactId>test-support</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>engine</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
       <artifactId>itch</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

@@ -58,6 +58,12 @@
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
+      <artifactId>test-support</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
       <artifactId>client-gateway</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

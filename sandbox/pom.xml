@@ -46,6 +46,12 @@
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
+      <artifactId>test-support</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
       <artifactId>market-data-gateway</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

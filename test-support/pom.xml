@@ -8,7 +8,7 @@
     <version>0.5.0-SNAPSHOT</version>
   </parent>
   <artifactId>test-support</artifactId>
-  <description>What tests of several modules share: reference book, flows, golden scripts.</description>
+  <description>What tests of several modules share: naive reference models, and extensions of JUnit.</description>
 
   <properties>
     <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
@@ -29,5 +29,33 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Other modules' tests use io.gavel.suite, and JUnit finds its extensions in this jar. -->
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>io/gavel/suite/**</include>
+                <include>META-INF/services/**</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
@@ -165,13 +166,8 @@ public record NodeBuild(String id, int major, int behaviourVersionMax)
     {
         try
         {
-            final Map<String, Long> files = new TreeMap<>();
-            for (final Class<?> type : new Class<?>[]{ NodeBuild.class, NewOrderSingleDecoder.class })
-            {
-                collect(type.getProtectionDomain().getCodeSource().getLocation(), files);
-            }
             final MessageDigest digest = Sha256.newDigest();
-            for (final Map.Entry<String, Long> file : files.entrySet())
+            for (final Map.Entry<String, Long> file : codeFiles().entrySet())
             {
                 digest.update((file.getKey() + '\n' + file.getValue() + '\n').getBytes(StandardCharsets.UTF_8));
             }
@@ -181,6 +177,17 @@ public record NodeBuild(String id, int major, int behaviourVersionMax)
         {
             throw new NodeException("the code of this build cannot be read: " + e.getMessage(), e);
         }
+    }
+
+    /** The files of the three modules that execute commands: the node, the engine and the schema. */
+    static Map<String, Long> codeFiles() throws IOException, URISyntaxException
+    {
+        final Map<String, Long> files = new TreeMap<>();
+        for (final Class<?> type : List.of(NodeBuild.class, Behaviour.class, NewOrderSingleDecoder.class))
+        {
+            collect(type.getProtectionDomain().getCodeSource().getLocation(), files);
+        }
+        return files;
     }
 
     // By name, each with the CRC-32 of its content, so that a jar and the folder that it was made of are alike. A jar's

@@ -54,7 +54,7 @@ class LauncherTest
         Files.writeString(root.resolve("ops/pom.xml"), "<project/>");
         for (final String module : List.of("schema", "test-support", "server-support", "cluster-node", "client-sdk",
             "event-stream", "notifier", "reporter", "market-data-gateway", "client-gateway", "sandbox", "itch",
-            "broker"))
+            "broker", "engine"))
         {
             Files.createDirectories(root.resolve(module));
             Files.writeString(root.resolve(module).resolve("pom.xml"), "<project/>");

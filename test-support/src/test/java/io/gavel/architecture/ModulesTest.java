@@ -48,7 +48,8 @@ class ModulesTest
     private static final Map<String, Set<String>> ARROWS = Map.ofEntries(
         Map.entry("schema", Set.of()),
         Map.entry("server-support", Set.of("schema")),
-        Map.entry("cluster-node", Set.of("server-support")),
+        Map.entry("engine", Set.of("schema")),
+        Map.entry("cluster-node", Set.of("engine", "server-support")),
         Map.entry("client-sdk", Set.of("schema")),
         Map.entry("event-stream", Set.of("server-support")),
         Map.entry("notifier", Set.of("server-support")),

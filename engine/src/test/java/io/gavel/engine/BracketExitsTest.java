@@ -1,6 +1,5 @@
 package io.gavel.engine;
 
-import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.snapshot.FrozenSnapshot;
@@ -25,7 +24,7 @@ class BracketExitsTest
     private static final int MANY = 100_000;
     private static final long PRICE = 1_000_000;
 
-    private final SmallVenue small = new SmallVenue(Integer.getInteger("exits.behaviour", NodeBuild.newestBehaviour()));
+    private final SmallVenue small = new SmallVenue(Integer.getInteger("exits.behaviour", Behaviour.NEWEST));
     private final int trader = small.addTrader();
     private final int maker = small.addTrader();
     private final List<Long> exits = new ArrayList<>();

@@ -1,6 +1,5 @@
 package io.gavel.engine;
 
-import io.gavel.cluster.NodeBuild;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.QueryRejectDecoder;
 import io.gavel.schema.RejectReason;
@@ -42,7 +41,7 @@ class OutsideRolesTest implements EngineOutput
     private static final int SYSTEM = 3;
     private static final int OTHER_CUSTODIAN = 4;
 
-    private final Exchange exchange = new Exchange(this, NodeBuild.newestBehaviour());
+    private final Exchange exchange = new Exchange(this, Behaviour.NEWEST);
     private final CommandEncoder encoder = new CommandEncoder();
     private RejectReason reason;
 
@@ -160,7 +159,7 @@ class OutsideRolesTest implements EngineOutput
     // The system has an account with money, as a former trader would.
     private void setUp(final Role role)
     {
-        exchange.onNewLeadershipTerm(1, NodeBuild.newestBehaviour());
+        exchange.onNewLeadershipTerm(1, Behaviour.NEWEST);
         connect(OPERATOR);
         for (final Role each : List.of(Role.TRADER, Role.GATEWAY, role, Role.CUSTODIAN))
         {

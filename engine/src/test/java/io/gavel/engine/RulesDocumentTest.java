@@ -71,7 +71,7 @@ class RulesDocumentTest
         {
             final String name = script.getFileName().toString();
             final String label = "[" + name.substring(0, name.indexOf('-')) + "]";
-            final String definition = label + ": ../../cluster-node/" + SCRIPTS + "/" + name + "\n";
+            final String definition = label + ": ../../engine/" + SCRIPTS + "/" + name + "\n";
             if (PAGES.stream().noneMatch(
                 (page) -> page.contains(definition) && page.replace(definition, "").contains(label)))
             {

@@ -1,6 +1,5 @@
 package io.gavel.engine;
 
-import io.gavel.cluster.NodeBuild;
 import io.gavel.schema.ExecutionReportDecoder;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +41,7 @@ class PrivatePartiesTest
                 assertEquals(PLAIN_REPORT_LENGTH, bytes[0] & 0xFF, "a report without parties has not grown");
             }
         });
-        List.of("build " + NodeBuild.newestBehaviour(), "term " + NodeBuild.newestBehaviour(), "open 1 0", "1 resume",
+        List.of("build " + Behaviour.NEWEST, "term " + Behaviour.NEWEST, "open 1 0", "1 resume",
             "1 participant alice TRADER", "1 instrument AAPL USD", "1 account 1", "1 deposit USD 10000000",
             "1 deposit AAPL 100000", "open 2 1", "2 resume").forEach(script::run);
         final Random random = new Random(1);

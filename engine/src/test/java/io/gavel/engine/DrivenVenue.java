@@ -1,6 +1,5 @@
 package io.gavel.engine;
 
-import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.order.Orders;
@@ -45,8 +44,8 @@ final class DrivenVenue implements VenueCommand.Handler
     {
         final RecordedOutput output = new RecordedOutput();
         output.consumer = reports::onEvent;
-        exchange = new Exchange(output, NodeBuild.newestBehaviour());
-        exchange.onNewLeadershipTerm(nowNs(), NodeBuild.newestBehaviour());
+        exchange = new Exchange(output, Behaviour.NEWEST);
+        exchange.onNewLeadershipTerm(nowNs(), Behaviour.NEWEST);
         open(0);
         send(0, encoder.addAsset(seq(0), "USD", 4));
         send(0, encoder.addAsset(seq(0), "ACME", 0));

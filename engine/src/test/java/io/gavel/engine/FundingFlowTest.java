@@ -1,6 +1,5 @@
 package io.gavel.engine;
 
-import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.account.Payment;
 import io.gavel.engine.account.Payments;
 import io.gavel.engine.funding.Forgetting;
@@ -43,7 +42,7 @@ class FundingFlowTest
     private static final int LOST_INPUTS_MAX = 500;
     private static final int TRACED = 12;
     private static final long HOUR_NS = 3_600_000_000_000L;
-    private static final int BEHAVIOUR = NodeBuild.newestBehaviour();
+    private static final int BEHAVIOUR = Behaviour.NEWEST;
 
     // How often each thing happened: a flow that never got there proves nothing.
     private final Map<String, Long> seen = new TreeMap<>();

@@ -1,6 +1,5 @@
 package io.gavel.engine;
 
-import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.schema.*;
 import io.gavel.venue.SchemaVersion;
@@ -23,7 +22,7 @@ class ControlsTest
 {
     private static final long EXPIRY_NS = 1_000;
 
-    private final int behaviour = Integer.getInteger("controls.behaviour", NodeBuild.newestBehaviour());
+    private final int behaviour = Integer.getInteger("controls.behaviour", Behaviour.NEWEST);
     private final SmallVenue small = new SmallVenue(behaviour);
     private final AdminEncoder admin = new AdminEncoder(small.encoder);
     private final int trader = small.addTrader();

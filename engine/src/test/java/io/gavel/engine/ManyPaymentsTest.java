@@ -1,6 +1,5 @@
 package io.gavel.engine;
 
-import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.account.Payments;
 import io.gavel.engine.funding.Forgetting;
 import io.gavel.engine.snapshot.FrozenSnapshot;
@@ -31,7 +30,7 @@ class ManyPaymentsTest implements EngineOutput
     private static final int TRADER = 1;
     private static final int BANK = 2;
     private static final int VAULT = 3;
-    private static final int NEWEST = NodeBuild.newestBehaviour();
+    private static final int NEWEST = Behaviour.NEWEST;
     private static final int WITHDRAWALS_PER_DAY = 250;
     private static final String NO_LIMITS = " dayLimitMinor=-1 approvalAboveMinor=-1 custodianDayLimitMinor=-1";
 

@@ -1,6 +1,5 @@
 package io.gavel.engine;
 
-import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.LimitType;
@@ -31,7 +30,7 @@ final class SmallVenue implements EngineOutput
 
     final CommandEncoder encoder = new CommandEncoder();
     final OrderSpec order = new OrderSpec();
-    Exchange exchange = new Exchange(this, NodeBuild.newestBehaviour());
+    Exchange exchange = new Exchange(this, Behaviour.NEWEST);
     // As the last HashState gave them.
     long stateHash;
     long businessHash;
@@ -216,7 +215,7 @@ final class SmallVenue implements EngineOutput
     void restart()
     {
         final Exchange before = exchange;
-        exchange = new Exchange(this, NodeBuild.newestBehaviour());
+        exchange = new Exchange(this, Behaviour.NEWEST);
         before.writeSnapshot(exchange::onSnapshotRecord);
     }
 }

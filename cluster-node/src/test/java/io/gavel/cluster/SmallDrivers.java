@@ -1,4 +1,4 @@
-package io.gavel.suite;
+package io.gavel.cluster;
 
 import io.aeron.driver.Configuration;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /**
  * Gives the media drivers of a test JVM room for 8,192 counters. A driver fills the file of its counters at each
  * start, and Aeron's 40 MiB would be half of what a node's start costs. JUnit finds this as it finds
- * {@link DefaultWait}.
+ * {@link io.gavel.suite.DefaultWait}.
  */
 public final class SmallDrivers implements BeforeAllCallback
 {

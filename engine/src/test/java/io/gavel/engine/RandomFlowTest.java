@@ -1,6 +1,5 @@
 package io.gavel.engine;
 
-import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.schema.AssetRenamedDecoder;
 import io.gavel.schema.BehaviourActivatedDecoder;
@@ -357,7 +356,7 @@ class RandomFlowTest
     private static VenueChecks wideFlow(final long seed, final Map<String, Long> accepted)
     {
         final RecordedOutput output = new RecordedOutput();
-        final Exchange exchange = new Exchange(output, NodeBuild.newestBehaviour());
+        final Exchange exchange = new Exchange(output, Behaviour.NEWEST);
         final VenueChecks checks = new VenueChecks(exchange);
         final Deque<String> last = watch(output, checks);
         final Log log = new Log(exchange, checks);
@@ -366,7 +365,7 @@ class RandomFlowTest
         wide.setUp();
         final SplittableRandom restarts = new SplittableRandom(seed);
         RecordedOutput restartedOutput = new RecordedOutput();
-        Exchange restarted = new Exchange(restartedOutput, NodeBuild.newestBehaviour());
+        Exchange restarted = new Exchange(restartedOutput, Behaviour.NEWEST);
         int applied = 0;
         for (int i = 1; i <= STEPS; i++)
         {
@@ -401,7 +400,7 @@ class RandomFlowTest
     private static void countAccepted(final Log log, final Exchange expected, final Map<String, Long> accepted)
     {
         final SchemaCoverage coverage = new SchemaCoverage();
-        final Exchange exchange = new Exchange(coverage, NodeBuild.newestBehaviour());
+        final Exchange exchange = new Exchange(coverage, Behaviour.NEWEST);
         for (final Entry entry : log.entries)
         {
             if (null == entry.bytes)

@@ -1,6 +1,5 @@
 package io.gavel.engine;
 
-import io.gavel.cluster.NodeBuild;
 import io.gavel.mutation.MutationCheck;
 import io.gavel.schema.AccountListQueryDecoder;
 import io.gavel.schema.AccountQueryDecoder;
@@ -115,7 +114,7 @@ class HostileInputTest
         { 3, CancelOrdersDecoder.TEMPLATE_ID, CancelOrdersDecoder.BLOCK_LENGTH, 0 } };
 
     private final RecordedOutput output = new RecordedOutput();
-    private final Exchange exchange = new Exchange(output, NodeBuild.newestBehaviour());
+    private final Exchange exchange = new Exchange(output, Behaviour.NEWEST);
     private final VenueChecks checks = new VenueChecks(exchange);
     private final Random random = new Random(20260101);
 
@@ -188,7 +187,7 @@ class HostileInputTest
         if (hasNewestRules)
         {
             flow.activateConditions();
-            flow.activate(NodeBuild.newestBehaviour());
+            flow.activate(Behaviour.NEWEST);
         }
         final Runnable next = hasNewestRules ? new WideFlow(flow)::step : flow::step;
         IntStream.range(0, 3_000).forEach(step -> next.run());

@@ -17,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 public final class GoldenFiles
 {
     /** As seen from any module at the top of the project. */
-    static final Path TODAY = Path.of("../cluster-node/src/test/resources/golden");
+    static final Path TODAY = Path.of("../engine/src/test/resources/golden");
     static final Path OLDER = TODAY.resolve("older");
 
     private GoldenFiles()

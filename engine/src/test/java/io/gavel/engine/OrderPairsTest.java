@@ -1,6 +1,5 @@
 package io.gavel.engine;
 
-import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.OrderPromise.Offer;
 import io.gavel.engine.OrderPromise.Term;
 import io.gavel.engine.OrderPromise.Type;
@@ -42,7 +41,7 @@ class OrderPairsTest
         List.of(new Offer(0, 6, 1, false), new Offer(9, 20, 0, false)),
         List.of(new Offer(0, 2, 0, false), new Offer(1, 3, 0, true), new Offer(2, 20, 0, false)));
 
-    private final SmallVenue small = new SmallVenue(Integer.getInteger("pairs.behaviour", NodeBuild.newestBehaviour()));
+    private final SmallVenue small = new SmallVenue(Integer.getInteger("pairs.behaviour", Behaviour.NEWEST));
     private final AdminEncoder admin = new AdminEncoder(small.encoder);
     // Each has the account of its own number, and the trader has a second one for its offers.
     private final int trader = small.addTrader();

@@ -1,6 +1,5 @@
 package io.gavel.engine;
 
-import io.gavel.cluster.NodeBuild;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.venue.EventStream;
 import java.io.ByteArrayOutputStream;
@@ -109,7 +108,7 @@ final class RecordedOutput implements EngineOutput
 
     static Exchange restore(final List<byte[]> records, final EngineOutput output)
     {
-        final Exchange exchange = new Exchange(output, NodeBuild.newestBehaviour());
+        final Exchange exchange = new Exchange(output, Behaviour.NEWEST);
         boolean isDone = false;
         for (final byte[] record : records)
         {

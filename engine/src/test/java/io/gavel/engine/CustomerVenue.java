@@ -1,7 +1,6 @@
 package io.gavel.engine;
 
 import com.sun.management.ThreadMXBean;
-import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.participant.FirstIds;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.engine.trade.TradeHistory;
@@ -129,7 +128,7 @@ final class CustomerVenue
         final Saved saved = fillAndSave(half, file);
         // The first venue is collected fastest while nothing else is live.
         System.gc();
-        final Exchange loaded = new Exchange(EngineOutput.NONE, NodeBuild.newestBehaviour());
+        final Exchange loaded = new Exchange(EngineOutput.NONE, Behaviour.NEWEST);
         time("load " + Files.size(file) + " bytes", () -> FullVenue.load(loaded, file));
         time("hash", () -> assertEquals(saved.hash, loaded.stateHash()));
         assertEquals(2L * half, loaded.venue().matchId());
@@ -143,7 +142,7 @@ final class CustomerVenue
     // The bytes are those of the second half: the first fills what has a fixed size, such as the last payments.
     private static Saved fillAndSave(final int half, final Path file) throws Throwable
     {
-        final CustomerVenue customers = new CustomerVenue(NodeBuild.newestBehaviour());
+        final CustomerVenue customers = new CustomerVenue(Behaviour.NEWEST);
         final Exchange exchange = customers.small.exchange;
         final FrozenSnapshot frozen = new FrozenSnapshot(exchange.venue());
         exchange.venue().capacity().bytes(2 * half * CAPACITY_BYTES_EACH);
@@ -159,7 +158,7 @@ final class CustomerVenue
         final long hash = exchange.stateHash();
         time("freeze", () -> exchange.freezeSnapshot(frozen));
         time("roll", () -> customers.small.operate(customers.encoder::closeDay));
-        time("new term", () -> exchange.onNewLeadershipTerm(1, NodeBuild.newestBehaviour()));
+        time("new term", () -> exchange.onNewLeadershipTerm(1, Behaviour.NEWEST));
         time("save", () -> FullVenue.save(frozen::write, file));
 
         return new Saved(hash, (heapBytes[1] - heapBytes[0]) / half);

@@ -1,7 +1,6 @@
 package io.gavel.engine;
 
 import com.sun.management.ThreadMXBean;
-import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.participant.ClOrdIdHistory;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.OrdType;
@@ -40,7 +39,7 @@ class AllocationTest
         {
             heard[1]++;
         }
-    }, NodeBuild.newestBehaviour());
+    }, Behaviour.NEWEST);
     private final CommandEncoder encoder = new CommandEncoder();
     private final OrderSpec amount = new OrderSpec();
     private final OrderSpec trailing = new OrderSpec();
@@ -69,7 +68,7 @@ class AllocationTest
     @Test
     void shouldAllocateNothingUnderTheNewestRulesWithCapacityLimitsAndFees()
     {
-        exchange.onNewLeadershipTerm(++nowNs, NodeBuild.newestBehaviour());
+        exchange.onNewLeadershipTerm(++nowNs, Behaviour.NEWEST);
         exchange.venue().capacity().bytes(1L << 30);
         setUp();
         final AdminEncoder admin = new AdminEncoder(encoder);
@@ -89,7 +88,7 @@ class AllocationTest
     @Test
     void shouldAllocateNothingForOrdersWithRequiredParties()
     {
-        exchange.onNewLeadershipTerm(++nowNs, NodeBuild.newestBehaviour());
+        exchange.onNewLeadershipTerm(++nowNs, Behaviour.NEWEST);
         setUp();
         send(1, new AdminEncoder(encoder).setLimit(8, Scope.PARTICIPANT, 1, 0, LimitType.CL_ORD_ID_WINDOW, ROUNDS, 0));
         send(1, SchemaMessage.named("SetRequiredTerms")
