@@ -17,19 +17,19 @@
 
   <modules>
     <module>schema</module>
-    <module>test-support</module>
-    <module>server-support</module>
+    <module>libraries/test-support</module>
+    <module>libraries/server-support</module>
     <module>engine</module>
     <module>cluster-node</module>
     <module>client-sdk</module>
-    <module>itch</module>
-    <module>event-stream</module>
-    <module>notifier</module>
+    <module>libraries/itch</module>
+    <module>libraries/event-stream</module>
+    <module>libraries/notifier</module>
     <module>market-data-gateway</module>
     <module>client-gateway</module>
     <module>reporter</module>
-    <module>sandbox</module>
-    <module>broker</module>
+    <module>extras/sandbox</module>
+    <module>extras/broker</module>
     <module>ops/admin</module>
     <module>ops/console</module>
     <module>ops/supervisor</module>
@@ -750,7 +750,7 @@
     <profile>
       <id>shaded</id>
       <modules>
-        <module>shaded</module>
+        <module>libraries/shaded</module>
       </modules>
     </profile>
     <profile>

@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,7 +22,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 public final class NodeClients
 {
-    private static final Path MODULE = Path.of("../client-gateway").toAbsolutePath().normalize();
+    // Tests of other modules use this too, from their own folders.
+    private static final Path MODULE = Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
+        .map(folder -> folder.resolve("client-gateway")).filter(Files::isDirectory).findFirst().orElseThrow();
     private static final Path SOURCES = MODULE.resolve("src/test/node");
     private static final Path HOME = MODULE.resolve("target/node");
     private static final long TIMEOUT_MINUTES = 5;

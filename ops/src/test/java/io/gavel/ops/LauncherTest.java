@@ -52,9 +52,9 @@ class LauncherTest
         Files.createDirectories(root.resolve("ops/src/main"));
         Files.writeString(root.resolve("pom.xml"), "<project/>");
         Files.writeString(root.resolve("ops/pom.xml"), "<project/>");
-        for (final String module : List.of("schema", "test-support", "server-support", "cluster-node", "client-sdk",
-            "event-stream", "notifier", "reporter", "market-data-gateway", "client-gateway", "sandbox", "itch",
-            "broker", "engine"))
+        for (final String module : List.of("schema", "engine", "cluster-node", "client-sdk", "reporter",
+            "market-data-gateway", "client-gateway", "extras/sandbox", "extras/broker", "libraries/test-support",
+            "libraries/server-support", "libraries/event-stream", "libraries/notifier", "libraries/itch"))
         {
             Files.createDirectories(root.resolve(module));
             Files.writeString(root.resolve(module).resolve("pom.xml"), "<project/>");

@@ -39,7 +39,7 @@ class ReleasedNamesTest
             .forEach(field -> list.add("calendar " + field));
         scan(list, "venue", KEY, sources("ops/admin", "ops/venue/VenueFile.java"));
         for (final Path reader : Stream.concat(
-            Stream.of(LAUNCHER, sources("server-support", "monitoring"), sources("server-support", "priority")),
+            Stream.of(LAUNCHER, sources("libraries/server-support", "monitoring"), sources("libraries/server-support", "priority")),
             OPS_MODULES.stream().map(module -> sources(module, "ops"))).toList())
         {
             scan(list, "environment", VARIABLE, reader);
@@ -89,14 +89,14 @@ class ReleasedNamesTest
         }
         for (final String part : List.of("gateway", "process/Jvm.java"))
         {
-            scan(list, "market-data", WORD, sources("server-support", part));
+            scan(list, "market-data", WORD, sources("libraries/server-support", part));
         }
         // The scan once took this property of the JDBC driver for a field. A database's URL may still have it.
         list.add("market-data options");
         scan(list, "sandbox", WORD, sources("ops", "ops/sandbox/SandboxRoutes.java"));
         // The broker's settings have their TLS made there.
-        scan(list, "broker-settings", Pattern.compile("\"(TLS)\""), sources("server-support", "gateway"));
-        scan(list, "broker-settings", WORD, sources("broker", "broker/web/SettingsFile.java"));
+        scan(list, "broker-settings", Pattern.compile("\"(TLS)\""), sources("libraries/server-support", "gateway"));
+        scan(list, "broker-settings", WORD, sources("extras/broker", "broker/web/SettingsFile.java"));
         list.check();
     }
 

@@ -1,0 +1,182 @@
+package io.gavel.architecture;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.w3c.dom.NodeList;
+
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.xpath.XPathConstants;
+import javax.xml.xpath.XPathFactory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Holds the arrows between the modules' main code, as their poms declare them. */
+class ModulesTest
+{
+    private static final Path ROOT = Path.of("../..");
+    private static final String MAIN = "/project/dependencies/dependency[not(scope = 'test')]";
+    private static final Set<String> EVIDENCE = Set.of("chaos-tests", "benchmarks", "libraries/test-support");
+
+    private static final Pattern SYSTEM_TIME = Pattern.compile(
+        "System(\\.|::)currentTimeMillis|(Instant|Date|Time)(\\.now\\((Zone\\w+\\.\\w+|zone\\(\\))?\\)|::now)");
+    // One compares with the times of files, and the other is a broker's client.
+    private static final Set<String> MAY_ASK_THE_SYSTEM = Set.of("SessionRegistry.java", "FixClient.java");
+
+    // Below io.gavel. They stay because a class keeps its released name: take packages out, and add none.
+    private static final Set<String> SPLIT_PACKAGES = Set.of(
+        "client", "cluster", "itch.receiver",
+        "gateway", "gateway.history", "gateway.http", "gateway.projection", "gateway.republish",
+        "ops.apply", "ops.capacity", "ops.cli", "ops.itch", "ops.report", "ops.storage", "ops.trading", "ops.upgrade",
+        "ops.venue", "ops.watch",
+        "trading.http", "trading.records", "trading.v1");
+
+    // A module may also use what these may use.
+    private static final Map<String, Set<String>> ARROWS = Map.ofEntries(
+        Map.entry("schema", Set.of()),
+        Map.entry("server-support", Set.of("schema")),
+        Map.entry("engine", Set.of("schema")),
+        Map.entry("cluster-node", Set.of("engine", "server-support")),
+        Map.entry("client-sdk", Set.of("schema")),
+        Map.entry("event-stream", Set.of("server-support")),
+        Map.entry("notifier", Set.of("server-support")),
+        Map.entry("itch", Set.of("schema")),
+        Map.entry("market-data-gateway", Set.of("event-stream", "itch", "notifier")),
+        Map.entry("client-gateway", Set.of("client-sdk", "event-stream", "notifier")),
+        Map.entry("reporter", Set.of("client-sdk", "event-stream")),
+        Map.entry("sandbox", Set.of("cluster-node", "market-data-gateway", "client-gateway", "reporter")),
+        Map.entry("broker", Set.of("client-sdk", "itch", "notifier")),
+        Map.entry("admin", Set.of("cluster-node", "market-data-gateway", "client-gateway", "reporter")),
+        Map.entry("console", Set.of("admin")),
+        Map.entry("supervisor", Set.of("console", "sandbox", "broker")),
+        // The command match holds the engine against test-support's naive one.
+        Map.entry("replay", Set.of("supervisor", "test-support")),
+        Map.entry("migration", Set.of("admin")),
+        Map.entry("ops", Set.of("replay", "migration")));
+
+    @Test
+    void shouldDependOnlyAlongTheArrows() throws Exception
+    {
+        final List<String> modules = texts(ROOT, "/project/modules/module");
+        assertTrue(modules.contains("client-gateway"), modules::toString);
+        for (final String folder : modules.stream().filter(each -> !EVIDENCE.contains(each)).toList())
+        {
+            final String module = Path.of(folder).getFileName().toString();
+            assertTrue(ARROWS.containsKey(module), module + " has no place among the arrows");
+            final List<String> used = texts(ROOT.resolve(folder), MAIN + "[groupId = 'io.gavel']/artifactId");
+            used.removeAll(allowed(module).toList());
+            assertEquals(List.of(), used, module + " must not depend on these");
+        }
+    }
+
+    @Test
+    void shouldSplitNoFurtherPackageOverModules() throws Exception
+    {
+        final Map<String, Set<String>> modulesByPackage = new TreeMap<>();
+        for (final String module : texts(ROOT, "/project/modules/module"))
+        {
+            for (final String name : packages(module))
+            {
+                modulesByPackage.computeIfAbsent(name, none -> new TreeSet<>()).add(module);
+            }
+        }
+        modulesByPackage.values().removeIf(modules -> modules.size() == 1);
+        assertEquals(List.of(), SPLIT_PACKAGES.stream().filter(name -> !modulesByPackage.containsKey(name)).toList(),
+            "these are split no more: take them out of SPLIT_PACKAGES");
+        modulesByPackage.keySet().removeAll(SPLIT_PACKAGES);
+        assertEquals(Map.of(), modulesByPackage, "these packages lie in several modules: give each to one");
+    }
+
+    @Test
+    void shouldBringAFollowerNeitherNettyNorChronicle() throws Exception
+    {
+        for (final String module : Stream.concat(Stream.of("event-stream"), allowed("event-stream")).toList())
+        {
+            final String passedOn = "event-stream".equals(module) ? MAIN : MAIN + "[not(optional = 'true')]";
+            assertEquals(List.of(), texts(folderOf(module),
+                passedOn + "[groupId = 'io.netty' or groupId = 'net.openhft']/artifactId"), module);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"client-gateway", "market-data-gateway"})
+    void shouldTakeTheTimeFromAClockThatIsHandedIn(final String gateway) throws IOException
+    {
+        try (Stream<Path> files = Files.walk(ROOT.resolve(gateway).resolve("src/main/java")))
+        {
+            for (final Path file : files.filter(Files::isRegularFile).toList())
+            {
+                assertTrue(MAY_ASK_THE_SYSTEM.contains(file.getFileName().toString()) ||
+                    !SYSTEM_TIME.matcher(Files.readString(file)).find(), file + " asks the system for the time");
+            }
+        }
+    }
+
+    /** Optional ways into the client gateway need no modules of their own, as only one class knows them. */
+    @ParameterizedTest
+    @ValueSource(strings = {"fix", "binance", "alpaca"})
+    void shouldLetOnlyTheClientGatewayItselfKnowAnOptionalProtocol(final String protocol) throws IOException
+    {
+        final Path sources = ROOT.resolve("client-gateway/src/main/java/io/gavel/trading");
+        final List<Path> users = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(sources))
+        {
+            for (final Path file : files.filter(Files::isRegularFile).toList())
+            {
+                final boolean isOutside = !file.startsWith(sources.resolve(protocol));
+                if (isOutside && Files.readString(file).contains("io.gavel.trading." + protocol + "."))
+                {
+                    users.add(sources.relativize(file));
+                }
+            }
+        }
+
+        assertEquals(List.of(Path.of("ClientGateway.java")), users);
+    }
+
+    private static Path folderOf(final String module) throws Exception
+    {
+        return texts(ROOT, "/project/modules/module").stream().map(ROOT::resolve)
+            .filter(folder -> folder.endsWith(module)).findFirst().orElseThrow();
+    }
+
+    /** The packages of a module's main code, without their common beginning. */
+    private static List<String> packages(final String module) throws IOException
+    {
+        final Path sources = ROOT.resolve(module).resolve("src/main/java/io/gavel");
+        try (Stream<Path> files = Files.walk(sources))
+        {
+            return files.filter(Files::isRegularFile)
+                .map(file -> sources.relativize(file.getParent()).toString().replace('/', '.')).toList();
+        }
+    }
+
+    private static Stream<String> allowed(final String module)
+    {
+        return ARROWS.getOrDefault(module, Set.of()).stream()
+            .flatMap(next -> Stream.concat(Stream.of(next), allowed(next)));
+    }
+
+    private static List<String> texts(final Path module, final String path) throws Exception
+    {
+        final NodeList nodes = (NodeList)XPathFactory.newInstance().newXPath().evaluate(path,
+            DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(module.resolve("pom.xml").toFile()),
+            XPathConstants.NODESET);
+        return IntStream.range(0, nodes.getLength()).mapToObj(i -> nodes.item(i).getTextContent())
+            .collect(Collectors.toList());
+    }
+}
