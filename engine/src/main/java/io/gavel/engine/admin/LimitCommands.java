@@ -136,16 +136,25 @@ final class LimitCommands
     private boolean isLimit(
         final Scope scope, final LimitType type, final long value, final int burst, final int instrumentId)
     {
-        return value >= -1 && switch (type)
+        if (value < LimitTable.NONE)
+        {
+            return false;
+        }
+
+        return switch (type)
         {
             case MAX_OPEN_ORDERS -> 0 == instrumentId;
             case ORDER_RATE -> 0 == instrumentId && (value < 0 || isRate(value, burst));
             case RESTRICTED -> value <= 1;
-            case CL_ORD_ID_WINDOW -> venue.behaviour().has(Feature.CL_ORD_ID_WINDOWS) && Scope.PARTICIPANT == scope &&
-                0 == instrumentId && 0 != value;
+            case CL_ORD_ID_WINDOW -> 0 == instrumentId && isIdWindow(scope, value);
             case NULL_VAL -> false;
             default -> true;
         };
+    }
+
+    private boolean isIdWindow(final Scope scope, final long ids)
+    {
+        return venue.behaviour().has(Feature.CL_ORD_ID_WINDOWS) && Scope.PARTICIPANT == scope && 0 != ids;
     }
 
     private static boolean isRate(final long perSecond, final int burst)

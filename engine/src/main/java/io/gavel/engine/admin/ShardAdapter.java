@@ -109,6 +109,7 @@ public final class ShardAdapter
         final boolean isStaff = Permissions.seesAll(role) &&
             !venue.killSwitches().isKilledByVenue(Scope.PARTICIPANT, sender.participantId());
         final boolean isOperator = isStaff && Role.OPERATOR == role;
+        final boolean mayStep = isOperator || isStaff && venue.behaviour().has(Feature.SHARED_LIMITS);
 
         return switch (templateId)
         {
@@ -118,7 +119,7 @@ public final class ShardAdapter
                 Roles.mayTrade(role) || Role.CUSTODIAN == role;
             case ShardStatusQueryDecoder.TEMPLATE_ID -> Permissions.seesAll(role) || Role.GATEWAY == role;
             case FundsQueryDecoder.TEMPLATE_ID, TotalsQueryDecoder.TEMPLATE_ID -> Permissions.seesAll(role);
-            case ShardStepDecoder.TEMPLATE_ID -> isOperator || isStaff && venue.behaviour().has(Feature.SHARED_LIMITS);
+            case ShardStepDecoder.TEMPLATE_ID -> mayStep;
             case MergePointDecoder.TEMPLATE_ID, EventsReadDecoder.TEMPLATE_ID -> isOperator || Role.GATEWAY == role;
             default -> isOperator;
         };

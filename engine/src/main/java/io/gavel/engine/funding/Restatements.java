@@ -233,14 +233,24 @@ public final class Restatements
         final boolean isTakersList = taken.custodianId() == outcome.payerId ||
             isOfOperator && (0 == Fields.given(namedId) || !checks.isCustodian(taken.custodianId()));
 
-        return !checks.arePaymentsOwned() || switch (outcome.status)
+        if (!checks.arePaymentsOwned())
+        {
+            return true;
+        }
+
+        return switch (outcome.status)
         {
             case TAKEN -> isTakersList;
             case COMPLETED -> isTakersList || isOfOperator || !isOfThisEpoch(taken.paymentId());
-            case FAILED -> isTakersList && (taken.custodianId() == context.participantId() ||
-                !isOfThisEpoch(taken.changeId()) || checks.isUnreconciled(taken.instruction().assetId()));
+            case FAILED -> isTakersList && mayTakeBack(taken);
             default -> false;
         };
+    }
+
+    private boolean mayTakeBack(final Payment taken)
+    {
+        return taken.custodianId() == context.participantId() || !isOfThisEpoch(taken.changeId()) ||
+            checks.isUnreconciled(taken.instruction().assetId());
     }
 
     // A second restore, from a better copy, may bring back the end of a withdrawal that was paid after the first.

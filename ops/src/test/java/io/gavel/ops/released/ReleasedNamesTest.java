@@ -39,7 +39,8 @@ class ReleasedNamesTest
             .forEach(field -> list.add("calendar " + field));
         scan(list, "venue", KEY, sources("ops/admin", "ops/venue/VenueFile.java"));
         for (final Path reader : Stream.concat(
-            Stream.of(LAUNCHER, sources("libraries/server-support", "monitoring"), sources("libraries/server-support", "priority")),
+            Stream.of(LAUNCHER, sources("libraries/server-support", "monitoring"),
+                sources("libraries/server-support", "priority")),
             OPS_MODULES.stream().map(module -> sources(module, "ops"))).toList())
         {
             scan(list, "environment", VARIABLE, reader);
