@@ -8,7 +8,7 @@ public final class DueWork
 {
     private boolean isDue;
 
-    /** Whoever queues such work has to call this. Calling it in vain does no harm. */
+    /** Call this when you queue such work. An admin command has it called anyway. */
     public void mark()
     {
         isDue = true;

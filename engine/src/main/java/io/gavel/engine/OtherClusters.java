@@ -76,7 +76,7 @@ public interface OtherClusters
     /** Whether a trader's or a gateway's session has to wait until this cluster has caught up. Alone: false. */
     boolean delaysResume(Session session, ResumeDecoder resume);
 
-    /** A session takes its connection, and says whether its client can use several clusters. */
+    /** A session takes its connection, and says whether its client can use several clusters. Alone: only noted. */
     void onResume(Session session, Connection connection, ResumeDecoder resume, boolean isSameVenue);
 
     /** How much longer a connection's timer runs, as {@link #delaysResume} may hold its client up. Alone: 0. */

@@ -16,7 +16,8 @@ import static io.gavel.schema.RejectReason.NONE;
 /**
  * Places the exits of brackets. A <i>bracket</i> is an order, its <i>entry</i>, with a take profit or a stop loss.
  * When the entry has ended, the venue places its <i>exit</i>: an order on the other side, for what the entry has
- * traded. The entry has reserved the balance and the limits that its exit needs, so few things can reject an exit.
+ * traded. {@link DueExits} says which cancels leave no exit. The entry has reserved the balance and the limits that its
+ * exit needs, so few things can reject an exit.
  */
 public final class BracketExits
 {

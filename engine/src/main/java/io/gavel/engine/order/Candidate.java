@@ -15,7 +15,7 @@ import io.gavel.schema.Side;
  */
 public final class Candidate
 {
-    /** The terms, as the command gives them. */
+    /** The terms that the command asks for. The checks fill in those that it leaves to the market. */
     public final OrderForm form = new OrderForm();
     /** Where its balances and exposures are. */
     public final OrderRows rows;

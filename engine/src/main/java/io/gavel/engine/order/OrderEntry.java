@@ -69,8 +69,9 @@ public final class OrderEntry
         decode(command, owner, connection);
 
         RejectReason reason = admitAndCheck(command, owner, connection);
-        if (NONE != reason || command.mayUseOtherClusters())
+        if (NONE != reason || command.isNumberedTry())
         {
+            // On a venue of one cluster, this leaves the reason as it is.
             reason = otherClusters.review(reason, command, connection, needs);
         }
         if (NONE != reason)
@@ -105,8 +106,8 @@ public final class OrderEntry
         }
     }
 
-    // Two things change before the checks, and stay changed if the order is rejected: it counts against the order
-    // rates, and a venue that is nearly full frees the account's empty balances for it.
+    // Two things change before the checks, whatever those find: the order counts against the order rates, and a venue
+    // that is nearly full frees the account's empty balances for it.
     private RejectReason admitAndCheck(
         final InboundMessage command, final Participant owner, final Connection connection)
     {

@@ -18,8 +18,8 @@ import io.gavel.schema.RejectReason;
 import static io.gavel.schema.RejectReason.NONE;
 
 /**
- * Executes the command that gives an open order other terms. If it only lowers the quantity, the order keeps its place
- * in the queue. After any other change the order is entered anew, and may trade.
+ * Executes the command that gives an open order other terms. If it only lowers the open quantity, the order keeps its
+ * place in the queue, unless it is a waiting stop. After any other change the order is entered anew, and may trade.
  */
 public final class Replaces
 {
@@ -69,8 +69,8 @@ public final class Replaces
     }
 
     /**
-     * Emits the report REPLACED or REPLACE_REJECTED. An order that keeps its place then gets OrderReduced. Any other
-     * gets OrderDeleted if it was in the book, and then the events of a new order.
+     * Emits the report REPLACED or REPLACE_REJECTED. An order that keeps its place then gets OrderReduced if the book
+     * shows less of it. Any other gets OrderDeleted if it was in the book, and then the events of a new order.
      */
     public void onReplace(
         final InboundMessage command, final Participant owner, final Connection connection, final Answer answer)
@@ -81,7 +81,7 @@ public final class Replaces
 
         RejectReason reason =
             takeRateTokens(owner, isFound) ? check(command, owner, connection, isFound) : RejectReason.RATE_EXCEEDED;
-        if (NONE != reason || command.mayUseOtherClusters() && mayNeedMore())
+        if (NONE != reason || command.isNumberedTry() && mayNeedMore())
         {
             reason = otherClusters.review(reason, command, connection, needs);
         }

@@ -237,8 +237,8 @@ public final class InboundMessage
         return 1 == attempt || FundsCodes.LAST_TRY == attempt;
     }
 
-    /** Whether an order's sender may bring funds from other clusters. Only such a sender says which try it is. */
-    public boolean mayUseOtherClusters()
+    /** Whether an order says which try it is. Only a sender that brings funds from other clusters does that. */
+    public boolean isNumberedTry()
     {
         return 0 != attempt;
     }

@@ -23,8 +23,8 @@ import static io.gavel.schema.RejectReason.NONE;
 
 /**
  * An account's cash may lie on other shards than the one that lists an instrument. An order or a replace that needs it
- * is rejected with NEEDS_FUNDS, and that report says how much. The sender's SDK fetches the funds, and sends the
- * command again. Each time it says which try that is, by one of the {@link FundsCodes}.
+ * is rejected with NEEDS_FUNDS, so that the sender's SDK fetches the funds and sends the command again. An SDK that
+ * numbers its tries by the {@link FundsCodes} is also told how much to fetch.
  */
 final class NeededFunds
 {

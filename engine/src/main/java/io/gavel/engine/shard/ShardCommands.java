@@ -522,7 +522,7 @@ public final class ShardCommands
         listed.forEach(listings::move);
     }
 
-    // Whether an asset has no balances, and has never had instruments, another home or a corporate action.
+    // Whether an asset has no balances, no former home and no corporate action, and no other asset had its symbol.
     private boolean hasNoPast(final int assetId)
     {
         if (!formerBearers(assetId).isEmpty() || 0 != shards.formerHomesOf(assetId))
