@@ -4,8 +4,8 @@ import io.gavel.engine.session.Session;
 import io.gavel.venue.Feature;
 
 /**
- * Finds by a gap in the log that this shard was away, and so may have missed a stop. It is then behind: nothing trades
- * until it has caught up. A timer, the pulse, keeps an idle shard's log free of such gaps.
+ * Finds by a gap in the log that this shard was away, and so may have missed a halt or a kill switch. It is then
+ * behind: nothing trades until it has caught up. A timer, the pulse, keeps an idle shard's log free of such gaps.
  */
 final class Absence
 {

@@ -27,6 +27,7 @@ import io.gavel.engine.snapshot.PublicHashes;
 import io.gavel.engine.snapshot.SnapshotLoader;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Roles;
 import org.agrona.DirectBuffer;
 
@@ -57,7 +58,8 @@ public final class Exchange
     private final SnapshotWriter snapshotWriter;
     private final SnapshotLoader snapshotLoader;
 
-    // By template id. Behind a table each is compiled by itself: in one method they exceed what the compiler inlines.
+    // By template id. A call through a table makes the JIT compile each of the three commands by itself. Together in
+    // one method they would exceed how much it inlines.
     private final OrderCommand[] orderCommands = new OrderCommand[OrderCancelReplaceRequestDecoder.TEMPLATE_ID + 1];
     private final MassCancelRequestDecoder massCancel = new MassCancelRequestDecoder();
     private final SetCancelOnDisconnectDecoder cancelOnDisconnect = new SetCancelOnDisconnectDecoder();
@@ -174,10 +176,11 @@ public final class Exchange
     public void onMessage(
         final long sessionId, final DirectBuffer buffer, final int offset, final int length, final long nowNs)
     {
+        // This does nothing on a venue of one cluster.
         absence.beforeEntry(nowNs);
         frame.wrap(buffer, offset, length, venue.behaviour().schema());
         if (InboundMessage.Kind.UNKNOWN == frame.kind() && CommandBatch.isBatch(buffer, offset, length) &&
-            venue.behaviour().version() >= Behaviour.SEVENTH)
+            venue.behaviour().has(Feature.COMMAND_BATCHES))
         {
             batch.wrap(buffer, offset, length);
             while (batch.next())
@@ -441,6 +444,7 @@ public final class Exchange
     {
         final Connection connection = session.connection();
         final Participant sender = venue.participants().get(session.participantId());
+        // Most commands are a trader's own orders without a deadline, and need none of the checks in execute.
         if (frame.isBareOrderCommand() && Roles.mayTrade(sender.role()))
         {
             orderCommands[frame.templateId()].execute(this, sender, connection);

@@ -14,6 +14,8 @@ public enum Feature
     CL_ORD_ID_WINDOWS(5),
     /** The reason that an admin command gives may be any UTF-8. */
     UTF8_REASONS(5),
+    /** Several commands may share an entry of the log. */
+    COMMAND_BATCHES(7),
     /** The log of corporate actions. */
     ACTION_LOG(8),
     SHARDS(9),

@@ -13,6 +13,7 @@ import io.gavel.engine.risk.LimitTable;
 import io.gavel.schema.InstrumentAdjustedEncoder;
 import io.gavel.schema.LimitSetEncoder;
 import io.gavel.schema.Scope;
+import io.gavel.venue.LimitKind;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -131,9 +132,10 @@ final class Adjustments
     {
         table.forEach((ownerId, instrumentId, type, value, burst, arrivalNs) ->
         {
-            if (id == instrumentId && ListingCommands.isInLots(type))
+            final LimitKind kind = LimitKind.of(type);
+            if (id == instrumentId && kind.isInLots())
             {
-                final long lots = terms.quantity(value, RoundingMode.DOWN);
+                final long lots = terms.quantity(value, kind.rounding());
                 table.set(ownerId, id, type, lots, 0);
                 events.begin(new LimitSetEncoder()).value(lots).ownerId(ownerId).instrumentId(id).burst(0).scope(scope)
                     .limitType(type);

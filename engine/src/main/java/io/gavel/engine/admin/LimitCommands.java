@@ -14,6 +14,7 @@ import io.gavel.schema.SetWorthLimitDecoder;
 import io.gavel.schema.WorthLimitSetEncoder;
 import io.gavel.schema.WorthType;
 import io.gavel.venue.Feature;
+import io.gavel.venue.LimitKind;
 
 import static io.gavel.engine.admin.ListingCommands.isListed;
 import static io.gavel.schema.RejectReason.*;
@@ -136,7 +137,7 @@ final class LimitCommands
     private boolean isLimit(
         final Scope scope, final LimitType type, final long value, final int burst, final int instrumentId)
     {
-        if (value < LimitTable.NONE)
+        if (value < LimitTable.NONE || venue.behaviour().version() < LimitKind.of(type).firstBehaviour())
         {
             return false;
         }
@@ -144,22 +145,16 @@ final class LimitCommands
         return switch (type)
         {
             case MAX_OPEN_ORDERS -> 0 == instrumentId;
-            case ORDER_RATE -> 0 == instrumentId && (value < 0 || isRate(value, burst));
+            case ORDER_RATE -> 0 == instrumentId && isRate(value, burst);
             case RESTRICTED -> value <= 1;
-            case CL_ORD_ID_WINDOW -> 0 == instrumentId && isIdWindow(scope, value);
-            case NULL_VAL -> false;
+            case CL_ORD_ID_WINDOW -> Scope.PARTICIPANT == scope && 0 == instrumentId && 0 != value;
             default -> true;
         };
     }
 
-    private boolean isIdWindow(final Scope scope, final long ids)
-    {
-        return venue.behaviour().has(Feature.CL_ORD_ID_WINDOWS) && Scope.PARTICIPANT == scope && 0 != ids;
-    }
-
     private static boolean isRate(final long perSecond, final int burst)
     {
-        return perSecond <= RATE_MAX && burst >= 1 && burst <= RATE_MAX;
+        return LimitTable.NONE == perSecond || perSecond <= RATE_MAX && burst >= 1 && burst <= RATE_MAX;
     }
 
     /** Why a limit or a kill switch can't have this owner; else NONE. */

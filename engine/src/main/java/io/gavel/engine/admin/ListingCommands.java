@@ -24,6 +24,7 @@ import io.gavel.engine.shard.Namesakes;
 import io.gavel.engine.shard.ShardCommands;
 import io.gavel.schema.*;
 import io.gavel.venue.Feature;
+import io.gavel.venue.LimitKind;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -507,20 +508,14 @@ final class ListingCommands implements ShardCommands.Listings
         });
         for (final Limit limit : limits)
         {
-            final boolean isInLots = isInLots(limit.type);
+            final LimitKind kind = LimitKind.of(limit.type);
             set(scope, table, limit, old, LimitTable.NONE);
             if (null != next)
             {
-                set(scope, table, limit, next,
-                    isInLots ? convert(limit.value, old.lotSize(), next.lotSize(), RoundingMode.DOWN) : limit.value);
+                set(scope, table, limit, next, kind.isInLots() ?
+                    convert(limit.value, old.lotSize(), next.lotSize(), kind.rounding()) : limit.value);
             }
         }
-    }
-
-    static boolean isInLots(final LimitType type)
-    {
-        return LimitType.MAX_ORDER_LOTS == type || LimitType.MAX_DAY_LOTS == type ||
-            LimitType.MAX_POSITION_LOTS == type;
     }
 
     private void set(

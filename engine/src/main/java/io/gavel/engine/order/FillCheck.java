@@ -66,7 +66,7 @@ final class FillCheck
         left = orders.leavesQty(slot);
         lastTicks = ofOrder.trading().lastTicks;
         cashMinor = order.paysAsItTrades() ? venue.accounts().balances().available(orders.quoteRow(slot)) : -1;
-        OpenOrders.begin(allowance, order);
+        OpenOrders.lookUpAllowance(allowance, order);
         if (dependsOnlyOnBook(slot) && book.lotsAvailable(orders.side(slot), limitTicks, lots) >= lots)
         {
             return true;

@@ -72,14 +72,14 @@ final class Matcher implements MatchListener
      */
     void enter(final Order order, final boolean isWithinDayLimits)
     {
-        final boolean isUsual = order.isPlain && order.instrument.trading().isContinuous();
-        if (isUsual && isWithinDayLimits && restsWithoutTrading(order))
+        final boolean needsNoParking = order.isPlain && order.instrument.trading().isContinuous();
+        if (needsNoParking && isWithinDayLimits && restsWithoutTrading(order))
         {
             openOrders.rest(order);
             return;
         }
         instrument = order.instrument;
-        if (isUsual || !parkOrTrigger(order))
+        if (needsNoParking || !parkOrTrigger(order))
         {
             trade(order);
             tradeTriggeredStops();
@@ -195,7 +195,7 @@ final class Matcher implements MatchListener
 
     private void match(final Order order)
     {
-        OpenOrders.begin(allowance, order);
+        OpenOrders.lookUpAllowance(allowance, order);
         isHindered = massCancels.mayBar();
         barredCount = 0;
         final int leftLots = order.instrument.book().match(order.side(), order.worstTicks(), order.leavesQty(), this);
@@ -241,7 +241,7 @@ final class Matcher implements MatchListener
         {
             ahead.tradedOrder(resting);
         }
-        resting.takeRest();
+        resting.takeOtherFields();
         isDecrement = false;
         if (isHindered && (CancelReason.SELF_TRADE == stopReason || massCancels.isBarred(restingOrder)))
         {

@@ -162,7 +162,7 @@ final class MeansChecks
             return RejectReason.NOTIONAL_OVERFLOW;
         }
         final long exitMinor = candidate.instrument.notionalMinor(exitReserve.limitTicks, lots);
-        final RejectReason ofLimits = risk.checkLimitsWithExit(rows, exitMinor, addedLots, bothMinor);
+        final RejectReason ofLimits = risk.checkLimitsWithExit(rows, lots, exitMinor, addedLots, bothMinor);
         if (NONE != ofLimits)
         {
             return ofLimits;

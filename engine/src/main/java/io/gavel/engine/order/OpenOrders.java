@@ -71,7 +71,7 @@ public final class OpenOrders
     }
 
     /** Looks up what an order may still trade within the limits of the day. */
-    static void begin(final DayAllowance allowance, final Order order)
+    static void lookUpAllowance(final DayAllowance allowance, final Order order)
     {
         allowance.begin(order.accountId, order.accountExposure, order.participantId(), order.participantExposure,
             order.instrumentId(), order.boundMinor);

@@ -60,7 +60,7 @@ public final class Order
     Order take(final int ofSlot)
     {
         takeRecord(ofSlot);
-        return takeRest();
+        return takeOtherFields();
     }
 
     /** The first half of {@link #take}: it then has all that says where in memory the rest is. */
@@ -72,7 +72,7 @@ public final class Order
         owner = venue.participants().at(Orders.ownerIndexOf(instrumentAndOwner));
     }
 
-    Order takeRest()
+    Order takeOtherFields()
     {
         orderId = pool.orderId(slot);
         accountId = venue.accountExposures().owner(accountExposure);

@@ -181,6 +181,7 @@ public final class OrderEntry
         {
             return RejectReason.DEADLINE_PASSED;
         }
+        // A sender may say which symbol it means by an id. That symbol may have gone to another instrument since.
         if (command.hasClaims() && command.namesFormerBearer(venue.assets().symbols(), venue.instruments().symbols()))
         {
             return RejectReason.INSTRUMENT_CHANGED;

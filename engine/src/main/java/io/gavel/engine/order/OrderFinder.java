@@ -41,6 +41,6 @@ final class OrderFinder
         {
             ahead.openOrder(order, newPriceTicks);
         }
-        return order.takeRest().owner == owner;
+        return order.takeOtherFields().owner == owner;
     }
 }

@@ -88,7 +88,7 @@ final class Trades
         return shown;
     }
 
-    // Moves both assets, with the fees, and what was bound for the lots, and notes the trade.
+    // Moves both assets and the fees, releases what the orders held for these lots, and notes the trade.
     private Trade settle(
         final Order buy, final Order sell, final long priceTicks, final int lots, final int buyKind, final int sellKind)
     {

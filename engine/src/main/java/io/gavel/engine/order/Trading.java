@@ -220,7 +220,7 @@ public final class Trading
 
     private int allowed(final Order order, final long priceTicks, final int lots)
     {
-        OpenOrders.begin(allowance, order);
+        OpenOrders.lookUpAllowance(allowance, order);
         return allowance.isLimited() ? allowance.lots(priceTicks * order.instrument.tickLotMinor(), lots) : lots;
     }
 
@@ -229,7 +229,7 @@ public final class Trading
     {
         if (order.leavesQty() > 0)
         {
-            OpenOrders.begin(allowance, order);
+            OpenOrders.lookUpAllowance(allowance, order);
             if (!allowance.hasRoomFor(order.boundMinor))
             {
                 openOrders.end(order, ExecType.CANCELED, CancelReason.DAY_LIMIT);

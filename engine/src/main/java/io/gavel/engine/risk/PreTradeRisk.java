@@ -4,6 +4,7 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Participant;
+import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
@@ -16,10 +17,6 @@ import static io.gavel.engine.risk.Exposures.sum;
 import static io.gavel.engine.risk.LimitTable.MAX_DAY_LOTS;
 import static io.gavel.engine.risk.LimitTable.MAX_DAY_NOTIONAL;
 import static io.gavel.engine.risk.LimitTable.MAX_OPEN_ORDERS;
-import static io.gavel.engine.risk.LimitTable.MAX_ORDER_LOTS;
-import static io.gavel.engine.risk.LimitTable.MAX_ORDER_NOTIONAL;
-import static io.gavel.engine.risk.LimitTable.MAX_POSITION_LOTS;
-import static io.gavel.engine.risk.LimitTable.RESTRICTED;
 
 /**
  * Whether an order keeps within the limits of its account and its participant. What is open counts as if it had traded
@@ -29,6 +26,12 @@ public final class PreTradeRisk
 {
     /** Stands for the parties of an order of which none are required. */
     public static final long ANY_PARTIES = -1;
+
+    // Where a type is in the array of an owner's limits. The compiler folds a constant, but not an enum's field.
+    private static final int RESTRICTED = LimitType.RESTRICTED.value();
+    private static final int MAX_ORDER_LOTS = LimitType.MAX_ORDER_LOTS.value();
+    private static final int MAX_ORDER_NOTIONAL = LimitType.MAX_ORDER_NOTIONAL.value();
+    private static final int MAX_POSITION_LOTS = LimitType.MAX_POSITION_LOTS.value();
 
     private final Venue venue;
     private boolean isWithinDayNotional;
@@ -117,15 +120,22 @@ public final class PreTradeRisk
         final OrderRows rows, final Side side, final long wholeLots, final long wholeMinor, final long addedLots,
         final long addedMinor)
     {
+        return checkBothOwners(
+            rows, Side.BUY == side, addedLots == wholeLots, wholeLots, wholeMinor, addedLots, addedMinor);
+    }
+
+    private RejectReason checkBothOwners(
+        final OrderRows rows, final boolean isBuy, final boolean isNew, final long wholeLots, final long wholeMinor,
+        final long addedLots, final long addedMinor)
+    {
         final int instrumentId = rows.instrument.instrumentId();
         isWithinDayNotional = true;
-        final boolean isBuy = Side.BUY == side;
         final long[] ofAccount = venue.accountLimits().binding(rows.accountId, instrumentId);
         final RejectReason reason = null == ofAccount ? RejectReason.NONE :
-            check(ofAccount, true, rows, isBuy, wholeLots, wholeMinor, addedLots, addedMinor);
+            check(ofAccount, true, rows, isBuy, isNew, wholeLots, wholeMinor, addedLots, addedMinor);
         final long[] ofParticipant = venue.participantLimits().binding(rows.participantId, instrumentId);
         return RejectReason.NONE != reason || null == ofParticipant ? reason :
-            check(ofParticipant, false, rows, isBuy, wholeLots, wholeMinor, addedLots, addedMinor);
+            check(ofParticipant, false, rows, isBuy, isNew, wholeLots, wholeMinor, addedLots, addedMinor);
     }
 
     /**
@@ -136,10 +146,12 @@ public final class PreTradeRisk
      * @param addedMinor by both.
      */
     public RejectReason checkLimitsWithExit(
-        final OrderRows rows, final long exitMinor, final long addedLots, final long addedMinor)
+        final OrderRows rows, final long exitLots, final long exitMinor, final long addedLots, final long addedMinor)
     {
-        // The exit adds no position and no open order, and its quantity is checked. So it asks as a replaced sell.
-        return checkLimits(rows, Side.SELL, 1, exitMinor, 2 * addedLots, addedMinor);
+        // The exit follows its entry, so it adds no position and no further open order.
+        final boolean isBuy = false;
+        final boolean isNew = false;
+        return checkBothOwners(rows, isBuy, isNew, Math.max(1, exitLots), exitMinor, 2 * addedLots, addedMinor);
     }
 
     /**
@@ -151,13 +163,13 @@ public final class PreTradeRisk
         return isWithinDayNotional;
     }
 
+    // The whole amounts are the order's size. Lots and notionalMinor are what it adds to the owner's totals.
     private RejectReason check(
-        final long[] limits, final boolean isOfAccount, final OrderRows rows, final boolean isBuy,
+        final long[] limits, final boolean isOfAccount, final OrderRows rows, final boolean isBuy, final boolean isNew,
         final long wholeLots, final long wholeMinor, final long lots, final long notionalMinor)
     {
         final Exposures exposures = isOfAccount ? venue.accountExposures() : venue.participantExposures();
         final int row = isOfAccount ? rows.accountExposure : rows.participantExposure;
-        final boolean isNew = lots == wholeLots;
         final long dayMinor = exposures.dayNotionalMinorWith(row, notionalMinor);
         final long dayLots = exposures.dayLotsWith(row, lots);
         // The outermost limits are read first: the compiler then checks the bounds of these two only.
@@ -165,7 +177,7 @@ public final class PreTradeRisk
         final boolean hasWorth = limits[LimitTable.HAS_WORTH] > 0;
         final boolean isBeyondNotional = exceeds(dayMinor, limits[MAX_DAY_NOTIONAL]);
         isWithinDayNotional &= !isBeyondNotional && Long.MAX_VALUE != dayMinor - Math.min(0, notionalMinor);
-        // Each limit is compared first: that an order keeps within it is easier to foresee than its side or its sign.
+        // Each condition begins with the limit, as that is hardly ever exceeded, and the processor predicts it well.
         if (isRestricted)
         {
             return RejectReason.RESTRICTED_INSTRUMENT;

@@ -10,6 +10,7 @@ import io.gavel.schema.AccountStatus;
 import io.gavel.schema.LimitType;
 import io.gavel.venue.EnumNames;
 import io.gavel.venue.Feature;
+import io.gavel.venue.LimitKind;
 import io.gavel.venue.LimitShare;
 
 import java.math.BigDecimal;
@@ -129,7 +130,7 @@ public final class RiskChanges
     /** Whether it bounds money. */
     public static boolean isNotional(final LimitType type)
     {
-        return type == LimitType.MAX_ORDER_NOTIONAL || type == LimitType.MAX_DAY_NOTIONAL;
+        return LimitKind.of(type).unit() == LimitKind.Unit.MONEY;
     }
 
     /** The bound as people read it. */
