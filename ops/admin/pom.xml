@@ -11,6 +11,11 @@
   <artifactId>admin</artifactId>
   <description>What the command line and the console share: options, output, changes to a venue, and its health.</description>
 
+  <properties>
+    <skipTests>${tests.skip.lane3}</skipTests>
+    <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.gavel</groupId>
@@ -51,6 +56,22 @@
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>test-support</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -11,6 +11,11 @@
   <artifactId>console</artifactId>
   <description>The operators' console in the browser.</description>
 
+  <properties>
+    <skipTests>${tests.skip.lane3}</skipTests>
+    <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.webauthn4j</groupId>
@@ -29,6 +34,22 @@
     <dependency>
       <groupId>com.nimbusds</groupId>
       <artifactId>oauth2-oidc-sdk</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>test-support</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -11,6 +11,11 @@
   <artifactId>replay</artifactId>
   <description>Replays recorded markets, and matches files of orders.</description>
 
+  <properties>
+    <skipTests>${tests.skip.lane3}</skipTests>
+    <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.gavel</groupId>
@@ -20,6 +25,22 @@
     <dependency>
       <groupId>io.gavel</groupId>
       <artifactId>test-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>test-support</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>
