@@ -471,6 +471,7 @@ public final class Exchange
         {
             admin.collectDebts();
         }
+        // This does nothing on a venue of one cluster.
         shards.tellPositions();
         if (venue.isWorthWarningDue())
         {

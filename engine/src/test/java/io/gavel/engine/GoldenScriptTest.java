@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,14 @@ class GoldenScriptTest
         assertThrows(IllegalArgumentException.class, () -> venue.run(line));
     }
 
+    @Test
+    void shouldRefuseTwoBlocksWithoutABlankLineBetweenThem()
+    {
+        final GoldenScript venue = GoldenScript.atNewestBehaviour(NO_READER);
+
+        assertThrows(AssertionError.class, () -> play(venue, "open 1 0\n----\n1 resume\n----\n"));
+    }
+
     private static void check(final Path file) throws IOException
     {
         final String expected = Files.readString(file);
@@ -65,6 +74,9 @@ class GoldenScriptTest
         final StringBuilder out = new StringBuilder();
         for (final String block : script.strip().split("\n\n+"))
         {
+            // A rewrite would otherwise take the second block's commands for events, and delete them.
+            assertEquals(block.indexOf("\n----"), block.lastIndexOf("\n----"),
+                "expected a blank line between two blocks, actual\n" + block);
             final List<String> events = new ArrayList<>();
             for (final String line : block.split("\n"))
             {

@@ -55,7 +55,7 @@ public final class EventEncoder
         layouts = new EventLayouts(venue.behaviour());
     }
 
-    /** Between two commands of an entry: leaves the next one room, so that few are parted. */
+    /** Between two commands of an entry: leaves the next one room, so that its events seldom span two batches. */
     public void flushIfHalfFull()
     {
         if (length > EventStream.BATCH_BYTES_MAX / 2)

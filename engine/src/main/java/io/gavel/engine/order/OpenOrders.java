@@ -93,7 +93,7 @@ public final class OpenOrders
         indicatives.touch(order.instrument);
     }
 
-    /** Puts an order that is nowhere into a place, and among the open ones where it is not yet. Tells nobody. */
+    /** Puts an order into the book, among the stops, or among those for the close, and lists it. Emits nothing. */
     void put(final Order order, final int place, final int lots)
     {
         final Instrument instrument = order.instrument;

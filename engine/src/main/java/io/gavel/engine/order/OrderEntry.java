@@ -71,7 +71,7 @@ public final class OrderEntry
         RejectReason reason = admitAndCheck(command, owner, connection);
         if (NONE != reason || command.isNumberedTry())
         {
-            // On a venue of one cluster, this leaves the reason as it is.
+            // Other clusters may have the funds that it lacks. On a venue of one cluster, the reason stays as it is.
             reason = otherClusters.review(reason, command, connection, needs);
         }
         if (NONE != reason)
@@ -84,6 +84,7 @@ public final class OrderEntry
         idUse.use(owner);
         if (0 != form.reusedOrderId)
         {
+            // It takes the client order id of an ended order, which it may do only once.
             idUse.usePair(owner, candidate.clOrdId, form.reusedOrderId);
         }
         final Order order = newOrders.accept(candidate, owner, connection, command.clientSeq());

@@ -125,17 +125,17 @@ public final class PreTradeRisk
     }
 
     private RejectReason checkBothOwners(
-        final OrderRows rows, final boolean isBuy, final boolean isNew, final long wholeLots, final long wholeMinor,
-        final long addedLots, final long addedMinor)
+        final OrderRows rows, final boolean addsPosition, final boolean isNew, final long wholeLots,
+        final long wholeMinor, final long addedLots, final long addedMinor)
     {
         final int instrumentId = rows.instrument.instrumentId();
         isWithinDayNotional = true;
         final long[] ofAccount = venue.accountLimits().binding(rows.accountId, instrumentId);
         final RejectReason reason = null == ofAccount ? RejectReason.NONE :
-            check(ofAccount, true, rows, isBuy, isNew, wholeLots, wholeMinor, addedLots, addedMinor);
+            check(ofAccount, true, rows, addsPosition, isNew, wholeLots, wholeMinor, addedLots, addedMinor);
         final long[] ofParticipant = venue.participantLimits().binding(rows.participantId, instrumentId);
         return RejectReason.NONE != reason || null == ofParticipant ? reason :
-            check(ofParticipant, false, rows, isBuy, isNew, wholeLots, wholeMinor, addedLots, addedMinor);
+            check(ofParticipant, false, rows, addsPosition, isNew, wholeLots, wholeMinor, addedLots, addedMinor);
     }
 
     /**
@@ -148,10 +148,10 @@ public final class PreTradeRisk
     public RejectReason checkLimitsWithExit(
         final OrderRows rows, final long exitLots, final long exitMinor, final long addedLots, final long addedMinor)
     {
-        // The exit follows its entry, so it adds no position and no further open order.
-        final boolean isBuy = false;
+        // The exit follows its entry, so whatever its side, it adds no position and no further open order.
+        final boolean addsPosition = false;
         final boolean isNew = false;
-        return checkBothOwners(rows, isBuy, isNew, Math.max(1, exitLots), exitMinor, 2 * addedLots, addedMinor);
+        return checkBothOwners(rows, addsPosition, isNew, Math.max(1, exitLots), exitMinor, 2 * addedLots, addedMinor);
     }
 
     /**
@@ -165,14 +165,14 @@ public final class PreTradeRisk
 
     // The whole amounts are the order's size. Lots and notionalMinor are what it adds to the owner's totals.
     private RejectReason check(
-        final long[] limits, final boolean isOfAccount, final OrderRows rows, final boolean isBuy, final boolean isNew,
-        final long wholeLots, final long wholeMinor, final long lots, final long notionalMinor)
+        final long[] limits, final boolean isOfAccount, final OrderRows rows, final boolean addsPosition,
+        final boolean isNew, final long wholeLots, final long wholeMinor, final long lots, final long notionalMinor)
     {
         final Exposures exposures = isOfAccount ? venue.accountExposures() : venue.participantExposures();
         final int row = isOfAccount ? rows.accountExposure : rows.participantExposure;
         final long dayMinor = exposures.dayNotionalMinorWith(row, notionalMinor);
         final long dayLots = exposures.dayLotsWith(row, lots);
-        // The outermost limits are read first: the compiler then checks the bounds of these two only.
+        // A high index and the lowest one are read first, so that the JIT leaves out the bounds checks between them.
         final boolean isRestricted = limits[RESTRICTED] > 0;
         final boolean hasWorth = limits[LimitTable.HAS_WORTH] > 0;
         final boolean isBeyondNotional = exceeds(dayMinor, limits[MAX_DAY_NOTIONAL]);
@@ -199,7 +199,7 @@ public final class PreTradeRisk
             return RejectReason.DAY_NOTIONAL_LIMIT;
         }
         final long positionLots = limits[MAX_POSITION_LOTS];
-        if (LimitTable.NONE != positionLots && isBuy && lots > 0 &&
+        if (LimitTable.NONE != positionLots && addsPosition && lots > 0 &&
             mostPositionMinor(isOfAccount, rows, lots) > product(positionLots, rows.instrument.lotSize()))
         {
             return RejectReason.POSITION_LIMIT;
