@@ -26,7 +26,6 @@ public final class Cancels
     private final MassCancels massCancels;
     private final OrderFinder finder;
     private final Order order;
-    private final OrderCancelRequestDecoder decoder = new OrderCancelRequestDecoder();
     private final ClOrdId clOrdId = new ClOrdId();
 
     Cancels(final Venue venue, final ReportEncoder reports, final OpenOrders openOrders, final MassCancels massCancels)
@@ -66,7 +65,7 @@ public final class Cancels
         {
             return RejectReason.UNKNOWN_ORDER;
         }
-        if (command.version() >= SchemaVersion.CONDITIONS && !describesOrder(command.decode(decoder)))
+        if (command.version() >= SchemaVersion.CONDITIONS && !describesOrder(command, orderId))
         {
             return RejectReason.ORDER_MISMATCH;
         }
@@ -74,21 +73,25 @@ public final class Cancels
     }
 
     // A cancel may repeat some terms of its order, so that a wrong id cancels nothing. A term of 0 is not given.
-    private boolean describesOrder(final OrderCancelRequestDecoder command)
+    private boolean describesOrder(final InboundMessage command, final long orderId)
     {
-        if (0 != command.accountId() && command.accountId() != order.accountId)
+        final long accountId = command.field(OrderCancelRequestDecoder.accountIdEncodingOffset());
+        final int instrumentId = (int)command.field(OrderCancelRequestDecoder.instrumentIdEncodingOffset());
+        final int side = (int)command.field(OrderCancelRequestDecoder.sideEncodingOffset()) & 0xFF;
+        if (0 != accountId && accountId != order.accountId)
         {
             return false;
         }
-        if (0 != command.instrumentId() && command.instrumentId() != order.instrumentId())
+        if (0 != instrumentId && instrumentId != order.instrumentId())
         {
             return false;
         }
-        if (0 != command.side() && command.side() != order.side().value())
+        if (0 != side && side != order.side().value())
         {
             return false;
         }
-        final boolean hasBothIds = 0 != command.orderId() && 0 != command.origClOrdIdLength();
+        // The length of the client's id follows the fixed fields.
+        final boolean hasBothIds = 0 != orderId && 0 != (command.field(command.blockLength()) & 0xFF);
         return !hasBothIds || order.slot == venue.orders().find(order.participantId(), clOrdId);
     }
 

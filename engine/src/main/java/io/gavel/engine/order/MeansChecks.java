@@ -47,13 +47,11 @@ final class MeansChecks
         {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        final RejectReason ofLimits = risk.checkLimits(candidate.rows, form.side, lots, worthMinor, lots, worthMinor);
+        final RejectReason ofLimits = checkLimits(candidate, form.side, lots, worthMinor, lots, worthMinor);
         if (NONE != ofLimits)
         {
-            candidate.neededCashMinor = 0;
             return ofLimits;
         }
-        candidate.isWithinDayNotional = risk.isWithinDayNotional();
         candidate.feeRate = highestFeeRate(candidate);
         final boolean isPaidFor = Side.SELL == form.side ? hasShares(candidate, lots) :
             hasCash(candidate, OpenOrders.neededMinor(instrument, heldTicks, lots, candidate.feeRate));
@@ -88,35 +86,43 @@ final class MeansChecks
         {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        if (candidate.isReduction)
+        // No limit forbids less, and an order that keeps its place keeps its bound on fees.
+        final RejectReason ofLimits = candidate.isReduction ? NONE :
+            checkLimits(candidate, order.side(), lots, worthMinor, addedLots, addedMinor);
+        if (NONE != ofLimits)
         {
-            // No limit forbids less, and an order that keeps its place keeps its bound on fees.
-            candidate.feeRate = order.feeRate;
+            return ofLimits;
         }
-        else
-        {
-            final RejectReason ofLimits =
-                risk.checkLimits(candidate.rows, order.side(), lots, worthMinor, addedLots, addedMinor);
-            if (NONE != ofLimits)
-            {
-                candidate.neededCashMinor = 0;
-                return ofLimits;
-            }
-            candidate.isWithinDayNotional = risk.isWithinDayNotional();
-            candidate.feeRate = highestFeeRate(candidate);
-        }
+        candidate.feeRate = candidate.isReduction ? order.feeRate : highestFeeRate(candidate);
         final boolean isPaidFor = !order.isBuy() ? hasShares(candidate, Math.max(0, addedLots)) : hasCash(
             candidate, OpenOrders.neededMinor(instrument, heldTicks, openLots, candidate.feeRate) - order.heldMinor);
         if (!isPaidFor)
         {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
-        if (form.isPlain || candidate.isReduction || !order.is(OrderFlags.RESERVES_EXIT))
+        return form.isPlain ? NONE : checkExitAfterReplace(candidate, addedLots, addedMinor);
+    }
+
+    private RejectReason checkExitAfterReplace(final Candidate candidate, final int addedLots, final long addedMinor)
+    {
+        final Order order = candidate.replaced;
+        if (candidate.isReduction || !order.is(OrderFlags.RESERVES_EXIT))
         {
             return NONE;
         }
         exitReserve.of(order.slot);
         return checkExit(candidate, order.cumQty, addedLots, addedMinor);
+    }
+
+    private RejectReason checkLimits(
+        final Candidate candidate, final Side side, final int lots, final long worthMinor, final int addedLots,
+        final long addedMinor)
+    {
+        final RejectReason reason = risk.checkLimits(candidate.rows, side, lots, worthMinor, addedLots, addedMinor);
+        candidate.isWithinDayNotional = risk.isWithinDayNotional();
+        // An order that a limit refuses needs no cash.
+        candidate.neededCashMinor = 0;
+        return reason;
     }
 
     private int highestFeeRate(final Candidate candidate)
