@@ -134,21 +134,53 @@ public final class OrderEntry
         return !ownsAccount || venue.accountLimits().acquire((int)candidate.accountId, venue.timeNs());
     }
 
-    // The first check that fails gives the reason. None changes the venue.
+    // The first check that fails gives the reason. None changes the venue. They are in one long method, so that the JIT
+    // compiles it by itself: inlined together with the commit, they exceed how much it inlines.
     private RejectReason check(
         final InboundMessage command, final Participant owner, final Connection connection, final boolean ownsAccount)
     {
-        RejectReason reason = checkCommand(command, owner, ownsAccount);
+        if (candidate.clOrdId.isEmpty())
+        {
+            return RejectReason.INVALID_CL_ORD_ID;
+        }
+        RejectReason reason = idUse.check(owner, candidate.clOrdId, form.reusedOrderId);
         if (NONE != reason)
         {
             return reason;
         }
+        if (command.isLate(venue.timeNs()))
+        {
+            return RejectReason.DEADLINE_PASSED;
+        }
+        // A sender may say which symbol it means by an id. That symbol may have gone to another instrument since.
+        if (command.hasClaims() && command.namesFormerBearer(venue.assets().symbols(), venue.instruments().symbols()))
+        {
+            return RejectReason.INSTRUMENT_CHANGED;
+        }
+        final Instrument instrument = candidate.instrument;
+        if (null == instrument || instrument.trading().isDelisted)
+        {
+            return venue.instruments().checkListed(instrument);
+        }
+        if (!ownsAccount)
+        {
+            return accounts.exists(candidate.accountId) ? RejectReason.ACCOUNT_NOT_OWNED : RejectReason.UNKNOWN_ACCOUNT;
+        }
+        // A plain order has no further terms, and decoding has found its price and quantity valid.
+        reason = form.isPlain ? NONE : checkRareTerms();
+        if (NONE != reason)
+        {
+            return reason;
+        }
+
         reason = risk.checkStanding((int)candidate.accountId, owner, connection.participantId(), form.parties.second);
         if (NONE != reason)
         {
             return reason;
         }
-        reason = checkAgainstMarket();
+        // In continuous trading, the collar is the only rule of the market that can apply to a plain order.
+        reason = form.isPlain && instrument.trading().isContinuous() ?
+            MarketChecks.checkCollar(instrument, candidate.priceTicks) : checkAgainstMarket();
         if (NONE != reason)
         {
             return reason;
@@ -164,39 +196,6 @@ public final class OrderEntry
             return reason;
         }
         return room.checkCapacity(candidate, owner);
-    }
-
-    // Whether the command is new and in time, names things that exist, and has terms that make sense.
-    private RejectReason checkCommand(final InboundMessage command, final Participant owner, final boolean ownsAccount)
-    {
-        if (candidate.clOrdId.isEmpty())
-        {
-            return RejectReason.INVALID_CL_ORD_ID;
-        }
-        final RejectReason ofId = idUse.check(owner, candidate.clOrdId, form.reusedOrderId);
-        if (NONE != ofId)
-        {
-            return ofId;
-        }
-        if (command.isLate(venue.timeNs()))
-        {
-            return RejectReason.DEADLINE_PASSED;
-        }
-        // A sender may say which symbol it means by an id. That symbol may have gone to another instrument since.
-        if (command.hasClaims() && command.namesFormerBearer(venue.assets().symbols(), venue.instruments().symbols()))
-        {
-            return RejectReason.INSTRUMENT_CHANGED;
-        }
-        if (null == candidate.instrument || candidate.instrument.trading().isDelisted)
-        {
-            return venue.instruments().checkListed(candidate.instrument);
-        }
-        if (!ownsAccount)
-        {
-            return accounts.exists(candidate.accountId) ? RejectReason.ACCOUNT_NOT_OWNED : RejectReason.UNKNOWN_ACCOUNT;
-        }
-        // A plain order has no further terms, and decoding has found its price and quantity valid.
-        return form.isPlain ? NONE : checkRareTerms();
     }
 
     private RejectReason checkRareTerms()
@@ -233,11 +232,6 @@ public final class OrderEntry
 
     private RejectReason checkAgainstMarket()
     {
-        if (form.isPlain && candidate.instrument.trading().isContinuous())
-        {
-            // No other rule of the market can apply to it.
-            return MarketChecks.checkCollar(candidate.instrument, candidate.priceTicks);
-        }
         final RejectReason reason = market.checkNewOrder(candidate);
         if (NONE != reason)
         {

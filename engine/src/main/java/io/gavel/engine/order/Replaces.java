@@ -116,7 +116,8 @@ public final class Replaces
         return !isFound || venue.accountLimits().acquire(order.accountId, venue.timeNs());
     }
 
-    // The first check that fails gives the reason. None changes the venue.
+    // The first check that fails gives the reason. None changes the venue. They are in one long method, so that the JIT
+    // compiles it by itself: inlined together with the commit, they make a replace about 5 % slower.
     private RejectReason check(
         final InboundMessage command, final Participant owner, final Connection connection, final boolean isFound)
     {
@@ -152,7 +153,28 @@ public final class Replaces
         }
         candidate.isReduction = form.isReductionOf(orders, order);
         order.rows(candidate.rows);
-        return checkNewTerms(owner, connection, mayOnlyReduce);
+
+        final long parties = form.lowersOnlyQuantity(orders, order) ? PreTradeRisk.ANY_PARTIES : form.parties.second;
+        reason = risk.checkStanding(order.accountId, owner, connection.participantId(), parties);
+        if (NONE != reason)
+        {
+            return reason;
+        }
+        reason = market.checkReplace(candidate);
+        if (NONE != reason)
+        {
+            return reason;
+        }
+        reason = means.checkReplace(candidate);
+        if (NONE != reason)
+        {
+            return reason;
+        }
+        if (mayOnlyReduce && !candidate.isReduction)
+        {
+            return RejectReason.CL_ORD_IDS_FULL;
+        }
+        return room.checkReplace(candidate, owner);
     }
 
     private RejectReason checkNewId(final Participant owner)
@@ -185,32 +207,6 @@ public final class Replaces
     private boolean endsOrder()
     {
         return form.lots == order.cumQty;
-    }
-
-    private RejectReason checkNewTerms(
-        final Participant owner, final Connection connection, final boolean mayOnlyReduce)
-    {
-        final long parties = form.lowersOnlyQuantity(orders, order) ? PreTradeRisk.ANY_PARTIES : form.parties.second;
-        RejectReason reason = risk.checkStanding(order.accountId, owner, connection.participantId(), parties);
-        if (NONE != reason)
-        {
-            return reason;
-        }
-        reason = market.checkReplace(candidate);
-        if (NONE != reason)
-        {
-            return reason;
-        }
-        reason = means.checkReplace(candidate);
-        if (NONE != reason)
-        {
-            return reason;
-        }
-        if (mayOnlyReduce && !candidate.isReduction)
-        {
-            return RejectReason.CL_ORD_IDS_FULL;
-        }
-        return room.checkReplace(candidate, owner);
     }
 
     private void reportRejection(
