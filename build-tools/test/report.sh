@@ -78,7 +78,7 @@ section()
 list_skipped()
 {
     local reports
-    for reports in "$ROOT"/{*,ops/*}/target/surefire-reports; do
+    for reports in "$ROOT"/{*,ops/*,extras/*,libraries/*}/target/surefire-reports; do
         [ ! -d "$reports" ] || find "$reports" -name 'TEST-*.xml' -newer "$RUN/started" \
             -exec awk -f "$ROOT/build-tools/test/skipped.awk" {} +
     done
@@ -89,7 +89,7 @@ list_untested_modules()
 {
     local folder name
     [ "$EXPECTED_MODULES" != none ] || return 0
-    for folder in "$ROOT"/{*,ops/*}; do
+    for folder in "$ROOT"/{*,ops/*,extras/*,libraries/*}; do
         name=${folder##*/}
         [ -d "$folder/src/test/java" ] || continue
         [ -n "$(find "$folder/src/test/java" -name '*Test.java' -print -quit)" ] || continue
