@@ -111,6 +111,7 @@ class ReconcilerTest
         broker.sandbox.clock().advance(Duration.ofSeconds(1));
         eventually(() -> broker.get(carol, "/v1/ledger").findValuesAsText("kind").contains("DIVIDEND"));
         awaitReporter();
+        awaitTransfers();
 
         assertEquals(List.of("AGREED", "AGREED"), reconcile().findValuesAsText("outcome"));
 
@@ -180,8 +181,7 @@ class ReconcilerTest
             IntStream.range(0, 500).mapToObj(j -> deposit()).toList().forEach(CompletableFuture::join);
         }
         awaitReporter();
-        final BigDecimal dollars = broker.omnibus.balance("USD");
-        eventually(() -> broker.server.broker().omnibus("HOME").get("USD").compareTo(dollars) == 0);
+        awaitTransfers();
 
         assertEquals("AGREED", reconcile().at("/0/outcome").asText());
     }
@@ -217,6 +217,14 @@ class ReconcilerTest
     private void awaitReporter()
     {
         eventually(() -> broker.reporter.eventSeq() == broker.sandbox.eventSeq());
+    }
+
+    // The books read the venue's payments from its gateway, which may tell them after the customers have been paid.
+    // A server's reconciler waits for that, but this one is set to have no patience.
+    private void awaitTransfers()
+    {
+        final BigDecimal dollars = broker.omnibus.balance("USD");
+        eventually(() -> broker.server.broker().omnibus("HOME").get("USD").compareTo(dollars) == 0);
     }
 
     private CompletableFuture<?> deposit()
