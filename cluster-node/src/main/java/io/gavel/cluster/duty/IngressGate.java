@@ -10,8 +10,8 @@ import java.util.function.Supplier;
  * any case, and now share one wake-up, one packet and one sync. It is for the thread that runs the driver.
  *
  * <p>Rounds that follow each other at once fill a small machine at any rate. There the gate can rest: while some
- * recent round had several packets, it stays closed after each round for as long again as that took. A client that
- * waits for each answer sends one packet a round, and so causes no rest.
+ * recent round had several packets, it stays closed after each round for as long again as that took, or for longer
+ * after a very quick one. A client that waits for each answer sends one packet a round, and so causes no rest.
  *
  * <p>Nodes with real-time priority would still take the cores from all other threads, as their rounds never get longer
  * by a wait for one. So the more crowded the machine is, the longer the gate rests.
@@ -20,6 +20,9 @@ final class IngressGate
 {
     /** After this time the next commands go on, so that a slow disk or a distant node does not hold them up. */
     static final long CLOSED_MAX_NS = TimeUnit.MILLISECONDS.toNanos(4);
+
+    /** A round and its rest take at least so long. On a quick disk, the rounds alone would else fill the cores. */
+    static final long RESTED_ROUND_NS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
 
     /** How long a round and its rest take together on a machine that stays full. */
     static final long CROWDED_ROUND_NS = TimeUnit.MILLISECONDS.toNanos(12);
@@ -38,7 +41,7 @@ final class IngressGate
     private int packets;
     private int restsLeft;
 
-    /** Crowding is how short of cores the machine is, from 0 to 1. */
+    /** Crowding is how much the order path crowds the machine's other threads, from 0 to 1. */
     IngressGate(final DoubleSupplier crowding)
     {
         this.crowding = crowding;
@@ -106,7 +109,8 @@ final class IngressGate
     private long roundWithRestNs(final long roundNs)
     {
         final long crowdedNs = (long)(crowding.getAsDouble() * CROWDED_ROUND_NS);
-        return Math.max(crowdedNs, Math.min(2 * roundNs, CLOSED_MAX_NS));
+        final long usualNs = Math.max(RESTED_ROUND_NS_MIN, Math.min(2 * roundNs, CLOSED_MAX_NS));
+        return Math.max(crowdedNs, usualNs);
     }
 
     void setClosed(final boolean closed)

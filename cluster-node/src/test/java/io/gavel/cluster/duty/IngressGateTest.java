@@ -46,18 +46,31 @@ class IngressGateTest
     @Test
     void shouldRestOnlyForSomeRoundsAfterOneOfSeveralPackets()
     {
+        final long roundNs = IngressGate.RESTED_ROUND_NS_MIN * 3 / 4;
         gate.onPacket();
         for (int round = 1; round <= IngressGate.RESTS_IN_A_ROW + 1; round++)
         {
-            final long beganNs = round * 1_000L;
+            final long beganNs = round * IngressGate.CLOSED_MAX_NS;
             final boolean rests = round <= IngressGate.RESTS_IN_A_ROW;
             gate.onPacket();
             gate.poll(true, round, round - 1, beganNs);
 
-            assertEquals(!rests, gate.poll(true, round, round, beganNs + 100));
-            assertFalse(gate.poll(true, round, round, beganNs + 199));
-            assertEquals(rests, gate.poll(true, round, round, beganNs + 200));
+            assertEquals(!rests, gate.poll(true, round, round, beganNs + roundNs));
+            assertFalse(gate.poll(true, round, round, beganNs + 2 * roundNs - 1));
+            assertEquals(rests, gate.poll(true, round, round, beganNs + 2 * roundNs));
         }
+    }
+
+    @Test
+    void shouldRestForLongerThanAVeryQuickRound()
+    {
+        gate.onPacket();
+        gate.onPacket();
+        gate.poll(true, 64, 0, 0);
+
+        assertFalse(gate.poll(true, 64, 64, 100));
+        assertFalse(gate.poll(true, 64, 64, IngressGate.RESTED_ROUND_NS_MIN - 1));
+        assertTrue(gate.poll(true, 64, 64, IngressGate.RESTED_ROUND_NS_MIN));
     }
 
     @Test
