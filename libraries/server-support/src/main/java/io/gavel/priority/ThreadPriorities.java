@@ -32,7 +32,8 @@ public final class ThreadPriorities
 
     private final ThreadTable table;
     private final Map<KernelThread, ClassedThread> threads = new HashMap<>();
-    private final RealTimeBudget budget = new RealTimeBudget(Runtime.getRuntime().availableProcessors());
+    private final int cores = Runtime.getRuntime().availableProcessors();
+    private final RealTimeBudget budget = new RealTimeBudget(cores);
     private long runAtLookNs;
     private boolean hasFailed;
 
@@ -63,8 +64,8 @@ public final class ThreadPriorities
     }
 
     /**
-     * How short of cores the machine has been lately, from 0 to 1. Threads with real-time priority don't notice that by
-     * themselves, as they never wait for a core. It is 0 in a process that gives none.
+     * How much the order path has crowded the other threads lately, from 0 to 1. Threads with real-time priority don't
+     * notice that by themselves, as they never wait for a core. It is 0 in a process that gives none.
      */
     public static double crowding()
     {
@@ -158,7 +159,7 @@ public final class ThreadPriorities
         threads.values().forEach(thread -> thread.allowRealTime(!spins && !budget.isExceeded()));
         try (BufferedReader times = Files.newBufferedReader(Crowding.CORE_TIMES))
         {
-            CROWDING.onPeriod(times.readLine());
+            CROWDING.onPeriod(times.readLine(), (double)runNs / Math.max(1, periodNs * cores));
         }
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class CrowdingTest
 {
     private final Crowding crowding = new Crowding();
+    private double orderPathShare = Crowding.LARGE_SHARE;
     private long busyTicks;
     private long idleTicks;
     private long diskTicks;
@@ -14,7 +15,6 @@ class CrowdingTest
     @Test
     void shouldRiseStepByStepWhileTheCoresAreFullAndFallAsFastAfterAnyTime()
     {
-        fillForABurst();
         assertEquals(1.0 / Crowding.STEPS, levelAfter(39, 1, 0));
         for (int period = 0; period < 1_000; period++)
         {
@@ -30,46 +30,25 @@ class CrowdingTest
     }
 
     @Test
-    void shouldIgnoreBursts()
+    void shouldFallOnAMachineThatOtherThreadsFill()
     {
-        for (int burst = 0; burst < 3; burst++)
-        {
-            fillForABurst();
-            assertEquals(0, levelAfter(30, 10, 0));
-        }
-    }
+        assertEquals(1.0 / Crowding.STEPS, levelAfter(40, 0, 0));
+        orderPathShare = Crowding.LARGE_SHARE - 0.01;
 
-    @Test
-    void shouldRiseAgainAtOnceUntilItHasFallenToZero()
-    {
-        fillForABurst();
-        levelAfter(40, 0, 0);
-        levelAfter(40, 0, 0);
-
-        assertEquals(1.0 / Crowding.STEPS, levelAfter(30, 10, 0));
-        assertEquals(2.0 / Crowding.STEPS, levelAfter(40, 0, 0));
+        assertEquals(0, levelAfter(40, 0, 0));
+        assertEquals(0, levelAfter(40, 0, 0));
     }
 
     @Test
     void shouldCountAWaitForTheDiskAsIdle()
     {
-        fillForABurst();
         assertEquals(0, levelAfter(30, 0, 10));
     }
 
     @Test
     void shouldStayAtZeroWhereTheKernelCountsNothing()
     {
-        fillForABurst();
         assertEquals(0, levelAfter(0, 0, 0));
-    }
-
-    private void fillForABurst()
-    {
-        for (int period = 0; period < Crowding.BURST_PERIODS; period++)
-        {
-            assertEquals(0, levelAfter(40, 0, 0));
-        }
     }
 
     private double levelAfter(final int busy, final int idle, final int disk)
@@ -77,7 +56,8 @@ class CrowdingTest
         busyTicks += busy;
         idleTicks += idle;
         diskTicks += disk;
-        crowding.onPeriod("cpu  " + busyTicks + " 0 0 " + idleTicks + " " + diskTicks + " 0 0 0 " + busyTicks + " 0");
+        crowding.onPeriod(
+            "cpu  " + busyTicks + " 0 0 " + idleTicks + " " + diskTicks + " 0 0 0 " + busyTicks + " 0", orderPathShare);
         return crowding.level();
     }
 }
