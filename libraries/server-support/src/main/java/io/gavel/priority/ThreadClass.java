@@ -9,6 +9,9 @@ enum ThreadClass
     /** On the order path too, but behind the others: a snapshot's pause must not hold up the heartbeats. */
     ENGINE(10, 0),
 
+    /** A client gateway's garbage collector. All of the gateway stands still until that is done. */
+    COLLECTOR(0, 5),
+
     /** A client gateway's thread, which REST and FIX orders pass. */
     ORDER_ENTRY(0, 5),
 
@@ -21,7 +24,8 @@ enum ThreadClass
     /** Higher than that of any class. */
     static final int GUARD_PRIORITY = 12;
 
-    private static final int RAISED_NICE = -5;
+    private static final int COLLECTOR_RAISED_NICE = -20;
+    private static final int ORDER_ENTRY_RAISED_NICE = -5;
 
     private final int realTimePriority;
     private final int nice;
@@ -48,6 +52,15 @@ enum ThreadClass
      */
     int nice(final Priorities priorities)
     {
-        return ORDER_ENTRY == this && Priorities.REAL_TIME == priorities ? RAISED_NICE : nice;
+        if (Priorities.REAL_TIME != priorities)
+        {
+            return nice;
+        }
+        return switch (this)
+        {
+            case COLLECTOR -> COLLECTOR_RAISED_NICE;
+            case ORDER_ENTRY -> ORDER_ENTRY_RAISED_NICE;
+            default -> nice;
+        };
     }
 }

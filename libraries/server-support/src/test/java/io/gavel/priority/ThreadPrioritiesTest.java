@@ -50,11 +50,13 @@ class ThreadPrioritiesTest
             ThreadPriorities.start(new ThreadTable("""
                 server order-path  orders
                 server engine      matching
+                server collector   garbage
                 server order-entry requests
                 server client      answers
                 server background  reports
                 """, "server"));
-            Stream.of("matching", "requests", "answers", "reports", "unlisted").forEach(name -> start(name, false));
+            Stream.of("matching", "garbage", "requests", "answers", "reports", "unlisted")
+                .forEach(name -> start(name, false));
             start("orders", true);
             for (int input = System.in.read(); input >= 0; input = System.in.read())
             {
@@ -136,6 +138,7 @@ class ThreadPrioritiesTest
             assertEquals(Math.min(19, firstNice + 10), field(server, "reports", NICE_FIELD));
             assertEquals(Math.min(19, firstNice + 5), field(server, "answers", NICE_FIELD));
             assertEquals(Math.max(-20, firstNice - 5), field(server, "requests", NICE_FIELD));
+            assertEquals(Math.max(-20, firstNice - 20), field(server, "garbage", NICE_FIELD));
             assertEquals(0, field(server, "answers", REAL_TIME_PRIORITY_FIELD));
 
             tell(server, TOGGLE_SPINNING);
@@ -170,6 +173,7 @@ class ThreadPrioritiesTest
             awaitField(server, "reports", NICE_FIELD, Math.min(19, firstNice + 10));
             awaitField(server, "answers", NICE_FIELD, Math.min(19, firstNice + 5));
             awaitField(server, "requests", NICE_FIELD, Math.min(19, firstNice + 5));
+            awaitField(server, "garbage", NICE_FIELD, Math.min(19, firstNice + 5));
 
             assertEquals(firstNice, field(server, "orders", NICE_FIELD));
             assertEquals(firstNice, field(server, "unlisted", NICE_FIELD));
