@@ -4,6 +4,7 @@ import io.gavel.venue.OrderParties.Party;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 import static io.gavel.venue.OrderParties.NONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -48,5 +49,19 @@ class OrderPartiesTest
         assertTrue(Lei.isValid("5493001KJTIIGC8Y1R12") && Lei.isValid("HWUPKR0MPOU8FGXBT394"));
         List.of("", "1", "5493001KJTIIGC8Y1R21", "5493001kjtiigc8y1r12", "05493001KJTIIGC8Y1R12")
             .forEach((text) -> assertFalse(Lei.isValid(text), text));
+    }
+
+    @Test
+    void shouldTakeOnePairOfCheckDigitsForEachLei()
+    {
+        for (int number = 1_000; number < 2_000; number++)
+        {
+            final String base = "549300TESTONLY" + number;
+            final List<Integer> valid = IntStream.range(0, 100)
+                .filter((digits) -> Lei.isValid("%s%02d".formatted(base, digits))).boxed().toList();
+
+            assertEquals(1, valid.size(), base);
+            assertTrue(valid.get(0) >= 2 && valid.get(0) <= 98, base);
+        }
     }
 }

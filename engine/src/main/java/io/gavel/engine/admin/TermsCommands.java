@@ -21,7 +21,7 @@ record TermsCommands(CommandContext context)
     void onSetLei(final SetLeiDecoder command)
     {
         final String lei = command.lei();
-        set(command.participantId(), lei.isEmpty() || Lei.isValid(lei) ? NONE : INVALID_LEI,
+        set(command.participantId(), lei.isEmpty() || Lei.hasRightRemainder(lei) ? NONE : INVALID_LEI,
             (terms) -> new Terms(lei, terms.required()));
     }
 
