@@ -7,6 +7,7 @@ import quickfix.Message;
 import quickfix.MessageUtils;
 import quickfix.field.NextExpectedMsgSeqNum;
 import quickfix.field.OrderCapacity;
+import quickfix.field.OrderRestrictions;
 import quickfix.field.Password;
 import quickfix.field.Username;
 
@@ -29,6 +30,8 @@ public enum FixVersion
 {
     FIX42("FIX.4.2"), FIX44("FIX.4.4"), FIX50SP2("FIXT.1.1");
 
+    // The tags about parties, to which FIX goes on adding values. A value that the venue does not know is passed over.
+    private static final String OPEN_CODE_SETS = "47|447|452|528|529|803|2376";
     private static final Map<String, DataDictionary> DICTIONARIES = new ConcurrentHashMap<>();
 
     private final String beginString;
@@ -74,9 +77,13 @@ public enum FixVersion
         final String withParties = this != FIX42 ? standard : add(standard, """
             <field name="NoPartyIDs" number="453" type="NUMINGROUP"/><field name="PartyID" number="448" type="STRING"/>
             <field name="PartyIDSource" number="447" type="CHAR"/><field name="PartyRole" number="452" type="INT"/>
+            <field name="NoPartySubIDs" number="802" type="NUMINGROUP"/>
+            <field name="PartySubID" number="523" type="STRING"/><field name="PartySubIDType" number="803" type="INT"/>
             """, "D|G|F|H|8", """
             <group name="NoPartyIDs" required="N"><field name="PartyID" required="N"/>
-            <field name="PartyIDSource" required="N"/><field name="PartyRole" required="N"/></group>""");
+            <field name="PartyIDSource" required="N"/><field name="PartyRole" required="N"/>
+            <group name="NoPartySubIDs" required="N"><field name="PartySubID" required="N"/>
+            <field name="PartySubIDType" required="N"/></group></group>""");
         return add(withParties, """
             <field name="PartyRoleQualifier" number="2376" type="INT">
             <value enum="22"/><value enum="23"/><value enum="24"/></field>
@@ -87,7 +94,8 @@ public enum FixVersion
             <field name="OrderAttributeValue" required="N"/></group>""")
             .replaceAll("name=.PartyRole. required=.N./>", "$0<field name='PartyRoleQualifier' required='N'/>")
             .replaceAll("name=.PartyIDSource. type=.CHAR.>", "$0<value enum='P' description='SHORT_CODE'/>")
-            .replaceAll("name=.PartyRole. type=.INT.>", "$0<value enum='122' description='DECISION_MAKER'/>");
+            .replaceAll("name=.PartyRole. type=.INT.>", "$0<value enum='122' description='DECISION_MAKER'/>")
+            .replaceAll("number=\"(" + OPEN_CODE_SETS + ")\" ", "$0allowOtherValues='true' ");
     }
 
     /** Defines fields, and puts members into the messages whose types match a pattern. */
@@ -100,8 +108,11 @@ public enum FixVersion
     private DataDictionary read(final String name)
     {
         final List<UserTags.Tag> tags = new ArrayList<>(UserTags.ALL);
+        tags.add(new UserTags.Tag(PartyFields.ORIGINATION, "OrderOrigination", "INT", "D|G|F"));
+        tags.add(new UserTags.Tag(PartyFields.ATTRIBUTE_TYPES, "OrderAttributeTypes", "STRING", "D|G|F"));
         if (this == FIX42)
         {
+            tags.add(new UserTags.Tag(OrderRestrictions.FIELD, "OrderRestrictions", "STRING", "D|G"));
             tags.add(new UserTags.Tag(Username.FIELD, "Username", "STRING", "A"));
             tags.add(new UserTags.Tag(Password.FIELD, "Password", "STRING", "A"));
             tags.add(new UserTags.Tag(NextExpectedMsgSeqNum.FIELD, "NextExpectedMsgSeqNum", "INT", "A"));

@@ -16,10 +16,12 @@ import quickfix.field.PartyRole;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import static io.gavel.trading.fix.SessionDefinition.expect;
 
@@ -30,10 +32,15 @@ import static io.gavel.trading.fix.SessionDefinition.expect;
  */
 final class PartyFields
 {
+    static final int ORIGINATION = 1724;
+    /** The types of the group {@link #ATTRIBUTES} in one field, for engines that can't send that group. */
+    static final int ATTRIBUTE_TYPES = 8015;
+
     private static final int ATTRIBUTES = 2593;
     private static final int ATTRIBUTE_TYPE = 2594;
     private static final int ATTRIBUTE_VALUE = 2595;
     private static final String ALGORITHMIC_ORDER = "4";
+    private static final Map<String, Party> CLIENT_BY_ATTRIBUTE = Map.of("0", Party.AGGR, "1", Party.PNAL);
     private static final String SHORT_CODE = "P";
     private static final String PROPRIETARY = "D";
     private static final int LISTED_MAX = 16;
@@ -80,7 +87,9 @@ final class PartyFields
         }
         readCapacity(message, Mapping.CAPACITY);
         readCapacity(message, Mapping.RULE_80A);
-        readAlgorithmic(message);
+        readAttributes(message);
+        readRestrictions(message);
+        message.getOptionalString(ORIGINATION).ifPresent(value -> notRecorded.add(ORIGINATION + ":" + value));
     }
 
     /** Those that could be read. */
@@ -113,8 +122,13 @@ final class PartyFields
         final Role role = ROLES.stream().filter(each -> each.number.equals(number)).findAny().orElse(null);
         if (role != null && SHORT_CODE.equals(text(entry, PartyIDSource.FIELD)))
         {
-            demand("PartyRole (452) " + number, to -> role.add(to, entry.isSetField(Mapping.PARTY_KIND.tag) ?
-                new Party(Party.parse(id).code(), Mapping.PARTY_KIND.read(entry)) : Party.parse(id)));
+            final Kind kind = Mapping.PARTY_KIND.find(entry);
+            demand("PartyRole (452) " + number,
+                to -> role.add(to, kind == null ? Party.parse(id) : new Party(Party.parse(id).code(), kind)));
+            if (kind == null && entry.isSetField(Mapping.PARTY_KIND.tag))
+            {
+                notRecorded.add(Mapping.PARTY_KIND.tag + ":" + text(entry, Mapping.PARTY_KIND.tag));
+            }
         }
         else
         {
@@ -132,7 +146,7 @@ final class PartyFields
         }
     }
 
-    private void readAlgorithmic(final Message message)
+    private void readAttributes(final Message message)
     {
         message.getOptionalString(UserTags.ALGORITHMIC)
             .ifPresent(flag -> demand("tag " + UserTags.ALGORITHMIC, to -> marked(to, flag)));
@@ -142,11 +156,36 @@ final class PartyFields
             {
                 demand("OrderAttributeValue (2595)", to -> marked(to, text(entry, ATTRIBUTE_VALUE)));
             }
+            else if ("Y".equals(text(entry, ATTRIBUTE_VALUE)))
+            {
+                offerAttribute(ATTRIBUTE_TYPE, text(entry, ATTRIBUTE_TYPE));
+            }
             else
             {
                 notRecorded.add(ATTRIBUTE_TYPE + ":" + text(entry, ATTRIBUTE_TYPE));
             }
         }
+        message.getOptionalString(ATTRIBUTE_TYPES).ifPresent(
+            types -> Stream.of(types.strip().split(" +")).forEach(type -> offerAttribute(ATTRIBUTE_TYPES, type)));
+    }
+
+    /** A client that the order names by its short code goes before one that an attribute stands for. */
+    private void offerAttribute(final int tag, final String type)
+    {
+        final String name = tag + ":" + type;
+        final Party client = CLIENT_BY_ATTRIBUTE.get(type);
+        if (client != null)
+        {
+            offer(name, parties.client() == null || client.equals(parties.client()), parties.withClient(client));
+        }
+        else
+        {
+            offer(name, ALGORITHMIC_ORDER.equals(type) && mayMark(parties, true), parties.withAlgorithmic(true));
+        }
+    }
+
+    private void readRestrictions(final Message message)
+    {
         if (message.isSetField(OrderRestrictions.FIELD))
         {
             for (final String value : text(message, OrderRestrictions.FIELD).split(" "))

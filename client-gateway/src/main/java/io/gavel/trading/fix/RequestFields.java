@@ -56,7 +56,7 @@ final class RequestFields
      */
     static final Set<Integer> INERT = Set.of(21, 22, 47, 58, 60, 75, 76, 77, 106, 107, 109, 140, 204, 207, 225, 229,
         255, 348, 349, 350, 351, 354, 355, 376, 377, 453, 456, 470, 471, 472, 479, 481, 526, 528, 529, 581, 582, 583,
-        586, 660, 768, 1028, 1029, 1030, 1032, 1091, 1133, 2593, 20019);
+        586, 660, 768, 1028, 1029, 1030, 1032, 1091, 1133, 1724, 2593, 8015, 20019);
 
     /** A cancel repeats the order's size, and ends all that is left. */
     static final Set<Integer> INERT_IN_CANCEL = Set.of(38, 152);

@@ -18,11 +18,13 @@ import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 import static io.gavel.trading.DialectClient.ok;
 import static io.gavel.trading.TradedVenue.done;
 import static io.gavel.trading.fix.Broker.withParties;
+import static java.util.Map.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -67,6 +69,39 @@ class PartiesTest extends BrokerAtVenue
                 fix.send(request);
                 final String report = next(fix);
                 assertTrue(report.contains("|150=0|") && report.contains(groups), report);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldTakeAnyValueOfTheFieldsAboutParties(final FixVersion version) throws Exception
+    {
+        final String client = "448=17|447=P|452=3|";
+        final Map<String, List<String>> toldByTerms = Map.ofEntries(
+            entry("453=2|" + client + "448=GAVELTEST00000000052|447=N|452=1", List.of("20016=17", "20020=452:1")),
+            entry("453=2|" + client + "448=DESK|447=D|452=76|802=1|523=x|803=99", List.of("20020=452:76")),
+            entry("453=2|" + client + "448=CLEAR|447=D|452=4|2376=3", List.of("20020=452:4")),
+            entry("453=1|" + client + "2376=3", List.of("20016=17", "20020=2376:3")),
+            entry("528=M|529=E Z", List.of("20019=Y", "20020=528:M 529:Z")),
+            entry("1724=5", List.of("20020=1724:5")),
+            entry("2593=1|2594=0|2595=Y", List.of("20016=AGGR")),
+            entry("2593=2|2594=0|2595=N|2594=1|2595=Y", List.of("20016=PNAL", "20020=2594:0")),
+            entry("20016=17|2593=1|2594=0|2595=Y", List.of("20016=17", "20020=2594:0")),
+            entry("8015=1 2 4", List.of("20016=PNAL", "20019=Y", "20020=8015:2")));
+        try (FixClient fix = new FixClient(new Socket("127.0.0.1", port()),
+            new SessionID(version.beginString(), addSession(), "GAVEL"), wire -> {}))
+        {
+            fix.logOn(300, (CheckedClient.key(trader) + "|20021=Y").split("\\|"));
+            next(fix);
+            int orders = 0;
+            for (final Map.Entry<String, List<String>> each : toldByTerms.entrySet())
+            {
+                fix.send("35=D|11=" + ++orders + "|21=1|" + each.getKey() + "|55=AAPL|54=1|60=now|38=1|40=2|44=9");
+
+                final String report = next(fix);
+                assertTrue(report.contains("|150=0|"), each.getKey() + ": " + report);
+                each.getValue().forEach(field -> assertTrue(report.contains("|" + field + "|"), report));
             }
         }
     }
