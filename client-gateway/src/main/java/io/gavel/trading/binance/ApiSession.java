@@ -153,6 +153,7 @@ final class ApiSession implements Consumer<String>
         private static final Object SUBSCRIBED = Map.of("subscriptionId", 0);
 
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
+        private final StreamedBalances balances = new StreamedBalances();
         private final Answer answer;
         private volatile CompletableFuture<?> sent = completedFuture(null);
         private long accountId;
@@ -177,6 +178,7 @@ final class ApiSession implements Consumer<String>
         @Override
         public void onUpdates(final List<Update> updates)
         {
+            updates.forEach(update -> balances.onUpdate(update, accountId));
             final List<Execution> own = updates.stream().filter(Execution.class::isInstance).map(Execution.class::cast)
                 .filter(each -> accountId == each.report().accountId()).toList();
             inTurn(endpoints.queries.answersFor(own.stream().map(Execution::report)),
@@ -194,7 +196,7 @@ final class ApiSession implements Consumer<String>
         {
             if (accountId == account.accountId())
             {
-                inTurn(completedFuture(TradingAnswers.accountPosition(account, nowMs())), this::send);
+                inTurn(completedFuture(TradingAnswers.accountPosition(balances.next(account), nowMs())), this::send);
             }
         }
 

@@ -224,9 +224,9 @@ record TradingAnswers(Symbols symbols, Map<GivenIds.Key, GivenIds.Entry> entries
             "enInfo", null == paid.share() ? "dividend" : paid.share().symbol() + " dividend");
     }
 
-    static Object accountPosition(final Account account, final long nowMs)
+    static Object accountPosition(final List<Account.Balance> balances, final long nowMs)
     {
-        return object("e", "outboundAccountPosition", "E", nowMs, "u", nowMs, "B", account.balances().stream()
+        return object("e", "outboundAccountPosition", "E", nowMs, "u", nowMs, "B", balances.stream()
             .map(each -> object("a", each.asset().symbol(), "f", each.available(), "l", each.held())).toList());
     }
 

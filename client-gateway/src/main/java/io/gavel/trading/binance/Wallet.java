@@ -21,10 +21,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import static io.gavel.trading.binance.Wire.object;
 import static io.gavel.trading.binance.Wire.with;
@@ -67,6 +69,8 @@ final class Wallet
                     "buyerCommission", 0, "sellerCommission", 0, "commissionRates", bySide(maker, taker));
             });
         final CompletableFuture<Account> main = lookups.account(key.participantId(), 0);
+        final CompletableFuture<List<Account.Balance>> balances = omitsZeros ?
+            main.thenApply(Wallet::withoutZeros) : main.thenCombine(listings.assets(), Wallet::withZeros);
         final CompletableFuture<Boolean> active = main.thenCombine(trading.isKilled(key.participantId()),
             (account, isKilled) -> AccountStatus.VERIFIED == account.status() && !account.isKilled() && !isKilled);
         return funded(key).thenCompose(funded -> active.thenCompose(isActive ->
@@ -74,10 +78,27 @@ final class Wallet
             "canWithdraw", isActive && key.mayWithdraw() && funded.values().stream().anyMatch(Wallet::paysOut),
             "canDeposit", AccountStatus.CLOSED != account.status() && !funded.isEmpty(),
             "updateTime", listings.clock().millis(), "accountType", "SPOT",
-            "balances", account.balances().stream().filter(each -> !omitsZeros || 0 != each.balance().signum())
-                .map(each -> object("asset", each.asset().symbol(), "free", each.available(), "locked", each.held()))
-                .toList(),
-            "permissions", List.of("SPOT"), "uid", account.accountId()))));
+            "permissions", List.of("SPOT"), "uid", account.accountId()))))
+            .thenCombine(balances, (json, all) -> with(json, "balances", all.stream().map(Wallet::row).toList()));
+    }
+
+    private static List<Account.Balance> withoutZeros(final Account account)
+    {
+        return account.balances().stream().filter(each -> 0 != each.balance().signum()).toList();
+    }
+
+    /** The account's own balances, and after them a zero for each other asset of the venue. */
+    private static List<Account.Balance> withZeros(final Account account, final List<Asset> assets)
+    {
+        final Set<Integer> ownIds =
+            account.balances().stream().map(each -> each.asset().assetId()).collect(Collectors.toSet());
+        return Stream.concat(account.balances().stream(),
+            assets.stream().filter(each -> !ownIds.contains(each.assetId())).map(StreamedBalances::zero)).toList();
+    }
+
+    private static Object row(final Account.Balance balance)
+    {
+        return object("asset", balance.asset().symbol(), "free", balance.available(), "locked", balance.held());
     }
 
     CompletableFuture<?> commission(final Key key, final Parameters request)

@@ -3,13 +3,16 @@ package io.gavel.trading.binance;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.FeeRates;
 import io.gavel.schema.Side;
+import io.gavel.trading.SigningClient;
 import io.gavel.trading.SigningClient.Answer;
+import io.gavel.trading.TextSocket;
 import io.gavel.trading.TwoTradersOnASandbox;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
@@ -69,6 +72,43 @@ class BinanceOrdersTest extends TwoTradersOnASandbox
 
         assertEquals(List.of(both.at("/newOrderResponse/orderId")), open().findValues("orderId"));
         assertEquals(List.of(price), open().findValuesAsText("price"));
+    }
+
+    @Test
+    void shouldTellOfABalanceThatHasReachedZero() throws IOException, InterruptedException
+    {
+        final long timeUs = SigningClient.nowUs();
+        final String signature = client.sign("apiKey=" + trader.keyId() + "&timestamp=" + timeUs);
+        try (TextSocket stream = new TextSocket(venue.url() + "/ws-api/v3",
+            "{`id`:1,`method`:`userDataStream.subscribe.signature`,`params`:{`apiKey`:`" + trader.keyId() +
+            "`,`timestamp`:" + timeUs + ",`signature`:`" + signature + "`}}"))
+        {
+            awaitFreeShares(stream, "10000");
+            otherSide(Side.BUY, 10_000, "1");
+
+            ok(post("order", "symbol=AAPLUSD&side=SELL&type=MARKET&quantity=10000"));
+
+            awaitFreeShares(stream, "0");
+        }
+        assertEquals(List.of("0"), freeShares(ok(client.binance("GET", "account", ""))));
+        assertEquals(List.of(), freeShares(ok(client.binance("GET", "account", "omitZeroBalances=true"))));
+    }
+
+    private static void awaitFreeShares(final TextSocket stream, final String quantity)
+        throws IOException, InterruptedException
+    {
+        boolean isTold = false;
+        while (!isTold)
+        {
+            isTold = stream.next().at("/event/B").findParents("a").stream()
+                .anyMatch(row -> "AAPL".equals(row.get("a").asText()) && quantity.equals(row.get("f").asText()));
+        }
+    }
+
+    private static List<String> freeShares(final JsonNode account)
+    {
+        return account.findParents("asset").stream().filter(row -> "AAPL".equals(row.get("asset").asText()))
+            .map(row -> row.get("free").asText()).toList();
     }
 
     @Test
