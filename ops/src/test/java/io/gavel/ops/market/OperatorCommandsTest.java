@@ -209,7 +209,7 @@ class OperatorCommandsTest
             "value=500|ownerId=3|instrumentId=2|burst=0|scope=ACCOUNT|limitType=MAX_ORDER_LOTS",
             new SetLimitDecoder(), "limit set account 3 max_order_lots 500 --symbol LOTS"));
         answerParticipants();
-        assertPrints("participant bob: MAX_DAY_NOTIONAL is 12.5000 for LOTS", assertSends(
+        assertPrints("participant bob: MAX_DAY_NOTIONAL is 12.5000 USD for LOTS", assertSends(
             "value=125000|ownerId=9|instrumentId=2|burst=0|scope=PARTICIPANT|limitType=MAX_DAY_NOTIONAL",
             new SetLimitDecoder(), "limit set participant bob MAX_DAY_NOTIONAL 12.5 --symbol LOTS"));
         assertSends("value=100|ownerId=9|instrumentId=0|burst=20|scope=PARTICIPANT|limitType=ORDER_RATE",

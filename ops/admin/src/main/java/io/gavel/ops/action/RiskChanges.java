@@ -2,10 +2,12 @@ package io.gavel.ops.action;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
+import io.gavel.client.ListingStatus;
 import io.gavel.client.RiskLimit;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.action.Change.Outcome;
 import io.gavel.ops.cli.Participants;
+import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.LimitType;
 import io.gavel.venue.EnumNames;
@@ -83,9 +85,22 @@ public final class RiskChanges
                 new RiskLimit(owner.scope(), id, type, symbol, counted(client, type, symbol, value), burst);
             actor.send(operator -> operator.risk().setLimit(limit));
             return new Outcome(document(owner.document(id), limit, client),
-                owner + ": " + type + " is " + (value == null ? bound : valueOf(limit, client)) + terms +
+                owner + ": " + type + " is " + (value == null ? bound : withMoney(limit, client)) + terms +
                 shares(limit, client));
         });
+    }
+
+    /** A limit's value. That of a notional is told as an amount of each asset in which it counts. */
+    private static String withMoney(final RiskLimit limit, final GavelClient client) throws InterruptedException
+    {
+        if (!isNotional(limit.type()) || limit.symbol() != null)
+        {
+            return shown(limit, client);
+        }
+        final LimitUnits units =
+            LimitUnits.of(VenueOptions.await(client.listings()).stream().map(ListingStatus::listing));
+        return shown(limit, client) +
+            (units.quotes().isEmpty() ? "" : ", which is " + units.text(limit.type(), limit.value()));
     }
 
     /** What each shard has of a limit, as a further line; else empty. */

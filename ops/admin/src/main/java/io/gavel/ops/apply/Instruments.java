@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What is traded, with its group, its class of fees and its collars. */
 final class Instruments implements Part
@@ -72,6 +73,12 @@ final class Instruments implements Part
     Listing listing(final String symbol)
     {
         return listed.contains(symbol) ? newest.get(symbol) : null;
+    }
+
+    /** All listed instruments, as the plan will leave them. */
+    Stream<Listing> listings()
+    {
+        return listed.stream().map(newest::get);
     }
 
     /** Whether the plan lists it, or changes its tick or lot. */

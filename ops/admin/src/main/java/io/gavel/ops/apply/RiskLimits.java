@@ -6,6 +6,7 @@ import io.gavel.client.GavelOperator;
 import io.gavel.client.RiskLimit;
 import io.gavel.client.WorthLimit;
 import io.gavel.client.WorthUse;
+import io.gavel.ops.action.LimitUnits;
 import io.gavel.ops.action.RiskChanges;
 import io.gavel.ops.action.WorthLimits;
 import io.gavel.ops.apply.Step.Id;
@@ -31,12 +32,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static io.gavel.engine.risk.WorthLimits.PER_OWNER_MAX;
+import static io.gavel.ops.apply.LimitValue.NONE;
 
 /** The limits of participants and accounts. */
 record RiskLimits(GavelClient client, Assets assets, Instruments instruments, People people, Accounts accounts)
     implements Part
 {
-    private static final String NONE = "none";
     private static final int RATE_MAX = 1_000_000;
     private static final List<Enum<?>> TYPES = Stream.<Enum<?>>concat(Stream.of(LimitType.values()),
         Stream.of(WorthType.values())).filter(type -> !"NULL_VAL".equals(type.name())).toList();
@@ -50,6 +51,43 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
         }
     }
 
+    /** The limits that may not do what the file's author thinks. */
+    private static final class Warnings
+    {
+        // Of all instruments.
+        private final LimitUnits units;
+        private final List<String> mayBlock = new ArrayList<>();
+        private final List<String> bare = new ArrayList<>();
+        private final List<String> idle = new ArrayList<>();
+        private final List<String> inOtherAssets = new ArrayList<>();
+
+        Warnings(final LimitUnits units)
+        {
+            this.units = units;
+        }
+
+        /** For a notional that is set for each instrument. The asset is null where the file names none. */
+        void onNotional(final String title, final String amounts, final String asset)
+        {
+            if (asset == null)
+            {
+                bare.add(title + " is " + amounts);
+            }
+            else if (!units.quotes().stream().allMatch(quote -> quote.symbol().equals(asset)))
+            {
+                inOtherAssets.add(title + " is " + amounts);
+            }
+        }
+
+        void addTo(final Plan plan)
+        {
+            plan.note("who is above one shard's share is blocked on all, so check 'limit use' afterwards", mayBlock);
+            plan.note("a bare number without a symbol counts in minor units, so add its asset, as in 50000 USD", bare);
+            plan.note("no instrument is priced in the asset of these, so they limit nothing yet", idle);
+            plan.note("without a symbol, a notional is as many minor units of every quote asset", inOtherAssets);
+        }
+    }
+
     @Override
     public void plan(final Plan plan) throws InterruptedException
     {
@@ -59,23 +97,23 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
             ask(owners.values().stream().filter(owner -> !owner.id.isNew()).distinct().toList());
         final Map<Owner, Map<String, BigDecimal>> worths = owners.isEmpty() ? Map.of() : askWorths(owners.values());
         final Map<Owner, Entry> lastWorths = new LinkedHashMap<>();
-        final List<String> mayBlock = new ArrayList<>();
+        final Warnings warnings = new Warnings(LimitUnits.of(instruments.listings()));
         for (final Map.Entry<Entry, Owner> each : owners.entrySet())
         {
             plan.check(each.getKey(), entry ->
             {
                 if (type(entry) instanceof WorthType type)
                 {
-                    planWorth(plan, entry, each.getValue(), type, worths.get(each.getValue()), mayBlock);
+                    planWorth(plan, entry, each.getValue(), type, worths.get(each.getValue()), warnings);
                     lastWorths.put(each.getValue(), entry);
                 }
                 else
                 {
-                    plan(plan, entry, each.getValue(), limits);
+                    plan(plan, entry, each.getValue(), limits, warnings);
                 }
             });
         }
-        plan.note("who is above one shard's share is blocked on all, so check 'limit use' afterwards", mayBlock);
+        warnings.addTo(plan);
         for (final Map.Entry<Owner, Entry> each : lastWorths.entrySet())
         {
             plan.check(each.getValue(), entry -> checkCount(each.getKey(), worths.get(each.getKey()).size()));
@@ -118,18 +156,24 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
 
     /** Changes the owner's amounts as the plan will. */
     private void planWorth(final Plan plan, final Entry entry, final Owner owner, final WorthType type,
-        final Map<String, BigDecimal> amounts, final List<String> mayBlock)
+        final Map<String, BigDecimal> amounts, final Warnings warnings)
     {
         plan.require(SchemaVersion.WORTH_LIMITS, entry, type.name());
         if (entry.text("symbol") != null || entry.text("burst") != null)
         {
             throw entry.mistake(null, type + " is for all instruments of a quote asset, and takes no symbol or burst");
         }
-        final Asset asset = assets.named(entry, "asset", entry.required("asset"));
+        final LimitValue value = LimitValue.of(entry);
+        final String symbol = value.asset() == null ? entry.required("asset") : value.asset();
+        final Asset asset = assets.named(entry, "asset", symbol);
         final String title = owner.title(type, asset.symbol());
         plan.once(entry, "limit " + title);
-        final BigDecimal amount = NONE.equalsIgnoreCase(entry.required("value")) ? null : entry.decimal("value", null);
+        final BigDecimal amount = value.number();
         WorthLimits.check(asset, amount);
+        if (amount != null && !warnings.units.hasQuote(symbol))
+        {
+            warnings.idle.add(title);
+        }
         final BigDecimal now = amount == null ? amounts.remove(title) : amounts.put(title, amount);
         if (now == null ? amount != null : amount == null || amount.compareTo(now) != 0)
         {
@@ -140,7 +184,7 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
                 .setWorthLimit(new WorthLimit(owner.scope, owner.id.get(), type, asset.symbol(), amount)));
             if (amount != null && !owner.id.isNew() && client.isSharded())
             {
-                mayBlock.add(title);
+                warnings.mayBlock.add(title);
             }
         }
     }
@@ -176,12 +220,15 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
         return limits;
     }
 
-    private void plan(final Plan plan, final Entry entry, final Owner owner, final Map<String, RiskLimit> limits)
+    private void plan(final Plan plan, final Entry entry, final Owner owner, final Map<String, RiskLimit> limits,
+        final Warnings warnings)
     {
         final LimitType type = (LimitType)type(entry);
-        if (entry.text("asset") != null)
+        final boolean isImplied = type == LimitType.RESTRICTED && entry.text("value") == null;
+        final LimitValue given = isImplied ? new LimitValue(BigDecimal.ONE, entry.text("asset")) : LimitValue.of(entry);
+        if (given.asset() != null && !RiskChanges.isNotional(type))
         {
-            throw entry.mistake("asset", "only MAX_DAY_WORTH and MAX_OPEN_WORTH have an asset");
+            throw entry.mistake("asset", "only MAX_DAY_WORTH, MAX_OPEN_WORTH and the two notionals have an asset");
         }
         final String symbol = entry.text("symbol");
         if (symbol != null && (type == LimitType.MAX_OPEN_ORDERS || type == LimitType.ORDER_RATE))
@@ -195,7 +242,13 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
         final String title = owner.title(type, symbol);
         plan.once(entry, "limit " + title);
         final RiskLimit now = limits.get(title);
-        final long value = value(entry, type, symbol == null ? null : instruments.listing(symbol));
+        final Listing listing = symbol == null ? null : instruments.listing(symbol);
+        final long value = value(entry, type, given, listing);
+        final LimitUnits units = listing == null ? warnings.units : LimitUnits.of(Stream.of(listing));
+        if (RiskChanges.isNotional(type) && listing == null && value > 0)
+        {
+            warnings.onNotional(title, units.text(type, value), given.asset());
+        }
         if (type == LimitType.CL_ORD_ID_WINDOW && (owner.scope != Scope.PARTICIPANT || symbol != null || value == 0))
         {
             throw entry.mistake("type", type + " is for a participant, without a symbol, and of 1 id or more");
@@ -215,16 +268,18 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
             value != now.value() || burst != now.burst() || symbol != null && instruments.isRenewed(symbol))
         {
             final String sentence = value == RiskLimit.NONE ? "take " + title + " away" : "set " + title + " to " +
-                entry.decimal("value", BigDecimal.ONE).toPlainString() + (hasBurst ? ", " + burst + " at once" : "");
+                units.text(type, value) + (hasBurst ? ", " + burst + " at once" : "");
             plan.newLimits += now == null ? 1 : 0;
             plan.add(Stage.LIMITS, entry, sentence, operator ->
                 operator.risk().setLimit(new RiskLimit(owner.scope, owner.id.get(), type, symbol, value, burst)));
         }
     }
 
-    private static long value(final Entry entry, final LimitType type, final Listing listing)
+    /** As the venue counts it. The listing is null for a limit that is set for each instrument. */
+    private long value(final Entry entry, final LimitType type, final LimitValue given, final Listing listing)
     {
-        if (NONE.equalsIgnoreCase(type == LimitType.RESTRICTED ? entry.text("value") : entry.required("value")))
+        final Asset money = RiskChanges.isNotional(type) ? moneyOf(entry, given, listing) : null;
+        if (given.number() == null)
         {
             return RiskLimit.NONE;
         }
@@ -236,14 +291,29 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
         {
             return entry.whole("value", 0, RATE_MAX, 0);
         }
-        final BigDecimal value = entry.decimal("value", null);
-        final boolean isMoney = RiskChanges.isNotional(type) && listing != null;
+        final BigDecimal value = given.number();
+        final boolean isMoney = money != null;
         if (value.signum() < 0 ||
             !isMoney && (value.stripTrailingZeros().scale() > 0 || value.toBigInteger().bitLength() >= Long.SIZE))
         {
             throw entry.expected("value", (isMoney ? "an amount" : "a whole number") + " from 0 on, or " + NONE);
         }
-        return isMoney ? listing.quote().toMinor(value, "value") : value.longValueExact();
+        return isMoney ? money.toMinor(value, "value") : value.longValueExact();
+    }
+
+    /** The asset in which a notional is written; null where it is written in minor units. */
+    private Asset moneyOf(final Entry entry, final LimitValue given, final Listing listing)
+    {
+        if (listing == null)
+        {
+            return given.asset() == null ? null : assets.named(entry, "asset", given.asset());
+        }
+        if (given.asset() != null && !given.asset().equals(listing.quote().symbol()))
+        {
+            throw entry.mistake("asset",
+                listing.symbol() + " is priced in " + listing.quote().symbol() + ", and not in " + given.asset());
+        }
+        return listing.quote();
     }
 
     @Override
@@ -257,12 +327,18 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
         });
         Pages.all(client.directory()::accountsWithLimits).map(AccountSummary::accountId)
             .forEach(id -> owners.add(new Owner(Scope.ACCOUNT, accounts.name(id), Id.of(id))));
+        final List<Asset> quotes = LimitUnits.of(instruments.listings()).quotes();
         for (final RiskLimit limit : new TreeMap<>(ask(owners)).values())
         {
             final boolean isOfAccount = limit.scope() == Scope.ACCOUNT;
+            // With several quote assets, only minor units say what such a limit is.
+            final boolean namesAsset =
+                RiskChanges.isNotional(limit.type()) && limit.symbol() == null && quotes.size() == 1;
+            final BigDecimal value = namesAsset ?
+                quotes.get(0).toDecimal(limit.value()) : new BigDecimal(RiskChanges.valueOf(limit, client));
             export.add(Section.LIMITS, limit.type(), isOfAccount ? null : people.name((int)limit.ownerId()),
                 isOfAccount ? accounts.name(limit.ownerId()) : null, limit.symbol(),
-                new BigDecimal(RiskChanges.valueOf(limit, client)), limit.burst() == 0 ? null : limit.burst(), null);
+                value, limit.burst() == 0 ? null : limit.burst(), namesAsset ? quotes.get(0).symbol() : null);
         }
         allWorths().forEach(limit -> export.add(Section.LIMITS, limit.type(),
             limit.scope() == Scope.ACCOUNT ? null : people.name((int)limit.ownerId()),
