@@ -143,6 +143,7 @@ public final class Gateway implements Monitored, AutoCloseable
             context.events().wakes(history.sleeper());
         }
         republisher = new Republisher(history, context.clock(), listings, outsideHistory);
+        republisher.followClock(context.venueClock());
         openAlerts();
         feeds = new Feeds(context.feeds(), republisher);
         final Agent agent = null != context.members() ? followVenue() :

@@ -155,6 +155,7 @@ public final class GatewayContext
     private String consumer;
     private String aeronDir;
     private Clock clock = Clock.systemUTC();
+    private Clock venueClock;
     private EventSource events;
 
     /**
@@ -543,6 +544,22 @@ public final class GatewayContext
     public Clock clock()
     {
         return clock;
+    }
+
+    /**
+     * Sets the clock that candles and averages follow while the venue has no events. For nodes it is the time of day by
+     * default. A venue in this process has a time of its own, so without this call only its events move them on.
+     */
+    public GatewayContext venueClock(final Clock ofVenue)
+    {
+        venueClock = ofVenue;
+        return this;
+    }
+
+    /** Null where there is none. */
+    Clock venueClock()
+    {
+        return null == venueClock && null == events() ? clock : venueClock;
     }
 
     /** Follows a venue in this process from its first event, in place of nodes. It needs a blank data directory. */

@@ -11,7 +11,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import org.agrona.CloseHelper;
 import org.awaitility.Awaitility;
 
@@ -60,7 +63,8 @@ public final class GatewayRig implements AutoCloseable
     /** Starts the gateway, again with the data that it had. */
     public void startGateway()
     {
-        final GatewayContext context = new GatewayContext()
+        // The tests' events have times of their own, which no clock may overtake.
+        final GatewayContext context = new GatewayContext().venueClock(Clock.fixed(Instant.EPOCH, ZoneOffset.UTC))
             .set(GatewayContext.MEMBERS, members.toString())
             .set(GatewayContext.DATA_DIR, directory.resolve("data").toString());
         if (hasAlerts)

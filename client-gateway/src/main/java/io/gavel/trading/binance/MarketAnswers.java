@@ -85,19 +85,27 @@ final class MarketAnswers
             "askPrice", decimal(quote, "ask"), "askQty", decimal(quote, "askSize"));
     }
 
-    static Map<String, Object> miniTicker(final String symbol, final JsonNode day, final long nowMs)
+    /** A price of the day. Until the day's first trade, each is the last price before it. */
+    private static BigDecimal price(final JsonNode day, final String name, final JsonNode quote)
     {
-        return object("symbol", symbol, "openPrice", decimal(day, "open"), "highPrice", decimal(day, "high"),
-            "lowPrice", decimal(day, "low"), "lastPrice", decimal(day, "close"), "volume", decimal(day, "volume"),
+        return 0 == decimal(day, name).signum() ? decimal(quote, "last") : decimal(day, name);
+    }
+
+    static Map<String, Object> miniTicker(
+        final String symbol, final JsonNode day, final JsonNode quote, final long nowMs)
+    {
+        return object("symbol", symbol, "openPrice", price(day, "open", quote), "highPrice", price(day, "high", quote),
+            "lowPrice", price(day, "low", quote), "lastPrice", price(day, "close", quote),
+            "volume", decimal(day, "volume"),
             "quoteVolume", quoteVolume(day), "openTime", nowMs - TimeUnit.DAYS.toMillis(1), "closeTime", nowMs,
             "firstId", -1, "lastId", -1, "count", day.get("trades"));
     }
 
     static Map<String, Object> ticker(final String symbol, final JsonNode day, final JsonNode quote, final long nowMs)
     {
-        final BigDecimal open = decimal(day, "open");
-        final BigDecimal change = decimal(day, "close").subtract(open);
-        final Map<String, Object> ticker = miniTicker(symbol, day, nowMs);
+        final BigDecimal open = price(day, "open", quote);
+        final BigDecimal change = price(day, "close", quote).subtract(open);
+        final Map<String, Object> ticker = miniTicker(symbol, day, quote, nowMs);
         ticker.putAll(bookTicker(symbol, quote));
         return with(ticker, "priceChange", change, "priceChangePercent",
             0 == open.signum() ? open : change.movePointRight(2).divide(open, 3, RoundingMode.HALF_UP),

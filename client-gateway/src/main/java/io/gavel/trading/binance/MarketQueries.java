@@ -142,7 +142,7 @@ final class MarketQueries
     {
         final boolean isMini = "MINI".equals(request.option("type", "FULL", "MINI"));
         return tickers(request, (symbol, quote) -> isMini ?
-            MarketAnswers.miniTicker(symbol, quote.get("statistics"), clock.millis()) :
+            MarketAnswers.miniTicker(symbol, quote.get("statistics"), quote, clock.millis()) :
             MarketAnswers.ticker(symbol, quote.get("statistics"), quote, clock.millis()));
     }
 

@@ -73,8 +73,7 @@ final class MarketStream implements Upstream.Listener
             return switch (kind)
             {
                 case "trade", "aggTrade" -> Stream.of("trades");
-                case "ticker" -> Stream.of("statistics", "book.l1");
-                case "miniTicker" -> Stream.of("statistics");
+                case "ticker", "miniTicker" -> Stream.of("statistics", "book.l1");
                 case "bookTicker" -> Stream.of("book.l1");
                 case "kline" -> Stream.of("candles." + interval.part().text());
                 default -> Stream.of("book.l2");
@@ -171,7 +170,8 @@ final class MarketStream implements Upstream.Listener
                 event("24hrTicker",
                     abbreviated(MarketAnswers.ticker(symbol, message, channels.get(1).message, clock.millis())));
             case "miniTicker" ->
-                event("24hrMiniTicker", abbreviated(MarketAnswers.miniTicker(symbol, message, clock.millis())));
+                event("24hrMiniTicker",
+                    abbreviated(MarketAnswers.miniTicker(symbol, message, channels.get(1).message, clock.millis())));
             case "bookTicker" ->
                 List.of(with(abbreviated(MarketAnswers.bookTicker(symbol, message)), "u", message.get("eventSeq")));
             case "kline" -> klines(message);

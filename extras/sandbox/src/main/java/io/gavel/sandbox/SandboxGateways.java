@@ -159,6 +159,7 @@ public final class SandboxGateways implements AutoCloseable
     {
         final GatewayContext context = new GatewayContext()
             .events(new FollowedEvents(sandbox, shardId, "the market data gateway"))
+            .venueClock(sandbox.clock().withZone(ZoneOffset.UTC))
             .set(GatewayContext.DATA_DIR, directory.path().resolve("market-data-" + shardId).toString())
             .set(GatewayContext.REQUESTS_PER_SECOND, "0")
             .set(GatewayContext.MESSAGES_PER_SECOND, "0");

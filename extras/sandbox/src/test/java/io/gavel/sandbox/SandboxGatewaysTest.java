@@ -3,6 +3,7 @@ package io.gavel.sandbox;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.DayRoll;
 import io.gavel.client.RiskLimit;
+import io.gavel.client.TradingHours;
 import io.gavel.schema.Scope;
 import io.gavel.trading.fix.FixClient;
 import io.gavel.trading.http.TradingJson;
@@ -34,6 +35,7 @@ import java.time.Instant;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -93,6 +95,36 @@ class SandboxGatewaysTest
             OffsetDateTime.parse(get("/v2/clock").get("timestamp").asText()).toInstant());
         assertTrue(get("/api/v3/time").get("serverTime").asLong() >= before.toEpochMilli());
         assertEquals(300, get("/api/v3/depth?symbol=AAPLUSD").at("/bids/0/0").asDouble());
+    }
+
+    @Test
+    void shouldGoOnWithCandlesAndAveragesWhileNothingHappens() throws IOException
+    {
+        sandbox.trader("bob").sell("AAPL", 10, "300").join();
+        json(order("only").join());
+
+        sandbox.clock().advance(Duration.ofMinutes(20));
+        final Instant now = sandbox.clock().now();
+
+        await().atMost(PATIENCE).until(() -> now.truncatedTo(ChronoUnit.MINUTES).toEpochMilli() ==
+            get("/api/v3/klines?symbol=AAPLUSD&interval=1m&limit=1").at("/0/0").asLong());
+        assertEquals(now.getEpochSecond() * 1_000, get("/api/v3/avgPrice?symbol=AAPLUSD").get("closeTime").asLong());
+    }
+
+    @Test
+    void shouldKeepTheLastPriceInTheTickerAfterAnOpeningWithoutATrade() throws IOException
+    {
+        sandbox.operator().day().setCalendar(0, TradingHours.standard(ZoneId.of("America/New_York"))).join();
+        sandbox.clock().advanceTo(Instant.parse("2026-01-05T20:00:00Z"));
+        sandbox.trader("bob").sell("AAPL", 10, "300").join();
+        json(order("only").join());
+
+        sandbox.clock().advanceTo(Instant.parse("2026-01-06T14:31:00Z"));
+
+        final JsonNode ticker = get("/api/v3/ticker/24hr?symbol=AAPLUSD");
+        assertEquals(0, ticker.get("count").asInt());
+        assertEquals(300, ticker.get("lastPrice").asDouble());
+        assertEquals(300, get("/api/v3/ticker/24hr?symbol=AAPLUSD&type=MINI").get("lastPrice").asDouble());
     }
 
     @Test

@@ -280,6 +280,7 @@ class ShardedMarketDataTest
         socket.await("closed 1012");
         binance.await("closed 1013");
         assertEquals("14.00", get("/v1/quotes/AAA").get("last").asText());
+        assertEquals("14.00", get("/api/v3/ticker/24hr?symbol=AAAUSD").get("lastPrice").asText());
         tradeAndWait(3, "8");
         move("AAA", 0);
         tradeAndWait(4, "12");

@@ -45,6 +45,7 @@ public final class LiveCandles implements TradeReader.Listener
     private boolean isRollKnown = true;
     private long eventSeq;
     private long timeNs;
+    private long quietUntilSeconds;
     private long retryNs = System.nanoTime();
 
     private record Stored(InstrumentCandles candles, DayRolls rolls)
@@ -80,6 +81,7 @@ public final class LiveCandles implements TradeReader.Listener
     {
         eventSeq = behindSeq;
         timeNs = behindNs;
+        quietUntilSeconds = 0;
         rolls = new DayRolls(DayEnd.MIDNIGHT_UTC);
         isRollKnown = 0 == behindSeq || null == history;
         byInstrument.clear();
@@ -105,10 +107,16 @@ public final class LiveCandles implements TradeReader.Listener
         reader.onEvent(templateId, buffer, offset);
     }
 
-    /** Log time of the last event. */
+    /** No event of a time before this second will come any more. */
+    public void onQuiet(final long untilSeconds)
+    {
+        quietUntilSeconds = Math.max(quietUntilSeconds, untilSeconds);
+    }
+
+    /** How far the venue's time has come: to the last event, or to the end of the quiet after it. */
     public long timeSeconds()
     {
-        return TimeUnit.NANOSECONDS.toSeconds(timeNs);
+        return Math.max(TimeUnit.NANOSECONDS.toSeconds(timeNs), quietUntilSeconds);
     }
 
     @Override
@@ -226,13 +234,13 @@ public final class LiveCandles implements TradeReader.Listener
             }));
     }
 
-    /** The newest candles of an instrument, oldest first: that of the time of the last event, and the one before. */
+    /** The newest candles of an instrument, oldest first: that of {@link #timeSeconds()}, and the one before. */
     public List<Candle> newest(final int instrumentId, final CandleInterval interval)
     {
         return candles(instrumentId).newest(interval, timeSeconds());
     }
 
-    /** The averages of an instrument up to the second of the last event. */
+    /** The averages of an instrument up to {@link #timeSeconds()}. */
     public Average average(final int instrumentId, final AverageWindow window)
     {
         return candles(instrumentId).average(window, timeSeconds());

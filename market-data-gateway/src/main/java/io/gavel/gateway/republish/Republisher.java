@@ -78,6 +78,10 @@ public final class Republisher implements EventListener, MarketListener
     private boolean hasVenue = true;
     private BooleanSupplier isLeaderless = () -> false;
     private boolean wasLeaderless;
+    // Null where only events tell the venue's time.
+    private Clock venueClock;
+    // What that clock showed a second ago; 0 where this gateway was not level with the venue then.
+    private long earlierVenueSeconds;
     private long staleSinceNs = System.nanoTime();
     private long nextSecondNs = System.nanoTime();
     private volatile boolean isClosed;
@@ -210,6 +214,12 @@ public final class Republisher implements EventListener, MarketListener
         return doWork(System.nanoTime());
     }
 
+    /** Has candles and averages follow a clock while the venue has no events. Before the feed's thread begins. */
+    public void followClock(final Clock ofVenue)
+    {
+        venueClock = ofVenue;
+    }
+
     /** While this holds, our own venue does not count for the consolidated quote. Before the feed thread begins. */
     public void leaderless(final BooleanSupplier condition)
     {
@@ -235,6 +245,7 @@ public final class Republisher implements EventListener, MarketListener
         if (isNewSecond)
         {
             outsideHistory.onTime(outside.nextId());
+            passTime();
         }
         work += questions.drain((question) -> question.run(this), QUESTIONS_PER_DUTY_CYCLE);
         work += candles.doWork(instrumentId -> topics.onChange(markets.market(instrumentId)));
@@ -249,6 +260,17 @@ public final class Republisher implements EventListener, MarketListener
         }
         topics.flush();
         return work;
+    }
+
+    /** Candles go by the clock's reading of a second ago, so that none closes before its last trade has come. */
+    private void passTime()
+    {
+        final boolean isLevel = null != venueClock && isLive() && !wasLeaderless;
+        if (isLevel)
+        {
+            candles.onQuiet(earlierVenueSeconds);
+        }
+        earlierVenueSeconds = isLevel ? TimeUnit.MILLISECONDS.toSeconds(venueClock.millis()) : 0;
     }
 
     /** Feed's thread, at its end: answers what is still waiting with an error. */

@@ -6,11 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.gateway.EventEncoder;
 import io.gavel.gateway.feed.FeedState;
+import io.gavel.gateway.history.LiveCandles;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.Side;
 import io.gavel.venue.EventStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 class RepublisherTest
 {
@@ -30,6 +39,27 @@ class RepublisherTest
         assertEquals(1, republisher.status().staleBooks());
         assertTrue(republisher.isStale(republisher.market("AAPL")));
         assertFalse(republisher.isStale(republisher.market("MSFT")));
+    }
+
+    @Test
+    void shouldLetCandlesFollowTheClockOnlyWhileItIsLevelWithTheVenue()
+    {
+        final Republisher republisher = new Republisher();
+        final Instant later = Instant.ofEpochSecond(0, EventEncoder.FIRST_TIME_NS).plus(Duration.ofMinutes(20));
+        republisher.followClock(Clock.fixed(later, ZoneOffset.UTC));
+        deliver(republisher, new EventEncoder().instrument(7, "AAPL", 1));
+        final LiveCandles candles = republisher.candles(republisher.market("AAPL"));
+        final long eventSeconds = candles.timeSeconds();
+        final long firstNs = System.nanoTime();
+        final IntConsumer passSecond = second -> republisher.doWork(firstNs + TimeUnit.SECONDS.toNanos(second));
+
+        IntStream.of(1, 2, 3).forEach(passSecond);
+        republisher.onStateChange(FeedState.LIVE, 0);
+        passSecond.accept(4);
+        assertEquals(eventSeconds, candles.timeSeconds());
+
+        passSecond.accept(5);
+        assertEquals(later.getEpochSecond(), candles.timeSeconds());
     }
 
     private static void deliver(final Republisher republisher, final EventEncoder events)
