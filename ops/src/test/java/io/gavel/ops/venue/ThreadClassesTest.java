@@ -55,9 +55,11 @@ class ThreadClassesTest
                 threads(up, "node0.properties", "rtprio").filter(line -> !line.startsWith("-")).toList(), up.logged()));
             final int raisedNice = Math.max(-20, Linux.nice(0) - 5);
             await().atMost(PATIENCE).untilAsserted(() -> assertEquals(
-                Stream.of("/", "VM Thread", "fix", "gavel-client", "http", "records", "sdk-relay", "updates")
+                Stream.of("/", "fix", "gavel-client", "http", "records", "sdk-relay", "updates")
                 .map(name -> raisedNice + " " + name).toList(), threads(up, "client-gateway.arguments", "ni")
                 .filter(line -> line.startsWith(raisedNice + " ")).toList(), up.logged()));
+            final String collector = Math.max(-20, Linux.nice(0) - 20) + " VM Thread";
+            assertTrue(threads(up, "client-gateway.arguments", "ni").anyMatch(collector::equals));
 
             await().atMost(PATIENCE).until(() -> Run.of("doctor", "--venue", folder.toString()).out(),
                 text -> text.contains("priorities of node 0 the order path has real-time priority"));
