@@ -5,6 +5,7 @@ import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
+import io.gavel.priority.ThreadPriorities;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -66,6 +67,7 @@ public final class ProgressHooks
     /** When the election has entered a state, at the time from which Aeron counts that state's timeout. */
     public static void onState(final ElectionState state, final long nowNs)
     {
+        ThreadPriorities.suspend(ElectionState.CLOSED != state);
         final ProgressHooks hooks = OF_THREAD.get();
         if (null != hooks)
         {

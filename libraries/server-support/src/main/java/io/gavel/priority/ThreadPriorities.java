@@ -29,6 +29,8 @@ public final class ThreadPriorities
 
     private static volatile Priorities inForce;
     private static volatile boolean spins;
+    private static volatile boolean isSuspended;
+    private static volatile Thread looker;
 
     private final ThreadTable table;
     private final Map<KernelThread, ClassedThread> threads = new HashMap<>();
@@ -55,6 +57,20 @@ public final class ThreadPriorities
     public static void expectSpinning()
     {
         spins = true;
+    }
+
+    /**
+     * Takes real-time priority away at once, or allows it again. It is for times in which the order path polls for the
+     * work of ordinary threads, which it would otherwise keep from their cores.
+     */
+    public static void suspend(final boolean suspended)
+    {
+        final boolean begins = suspended && !isSuspended;
+        isSuspended = suspended;
+        if (begins)
+        {
+            LockSupport.unpark(looker);
+        }
     }
 
     /** Empty in a process's first seconds, and in one that has not called {@link #start}. */
@@ -97,6 +113,7 @@ public final class ThreadPriorities
         final int firstNice = Linux.nice(self.id());
         final boolean givesRealTime = isGuard && Linux.setRealTime(self.id(), ThreadClass.GUARD_PRIORITY);
         long periodBeganNs = System.nanoTime();
+        looker = Thread.currentThread();
         while (true)
         {
             final long nowNs = System.nanoTime();
@@ -127,7 +144,7 @@ public final class ThreadPriorities
         final long runNs = Linux.processRunNs();
         final boolean isSettled = !threads.isEmpty() && 0 == crowding() && !budget.isExceeded() &&
             threads.values().stream().allMatch(thread -> thread.isSettled(givesRealTime));
-        if (isSettled && runNs - runAtLookNs < RUN_NS_BETWEEN_LOOKS)
+        if (isSettled && !isSuspended && runNs - runAtLookNs < RUN_NS_BETWEEN_LOOKS)
         {
             return false;
         }
@@ -156,7 +173,8 @@ public final class ThreadPriorities
             }
         }
         budget.onPeriod(periodNs, runNs);
-        threads.values().forEach(thread -> thread.allowRealTime(!spins && !budget.isExceeded()));
+        final boolean isAllowed = !spins && !isSuspended && !budget.isExceeded();
+        threads.values().forEach(thread -> thread.allowRealTime(isAllowed));
         try (BufferedReader times = Files.newBufferedReader(Crowding.CORE_TIMES))
         {
             CROWDING.onPeriod(times.readLine(), (double)runNs / Math.max(1, periodNs * cores));

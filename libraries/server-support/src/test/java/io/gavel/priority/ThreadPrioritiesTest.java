@@ -33,13 +33,16 @@ class ThreadPrioritiesTest
     private static final int REAL_TIME_PRIORITY_FIELD = 40;
     private static final int TOGGLE_SPINNING = 1;
     private static final int EXPECT_SPINNING = 2;
+    private static final int SUSPEND = 'u';
+    private static final int RESUME = 'r';
 
     @TempDir
     private Path dir;
 
     /**
      * Its thread of the order path spins or sleeps in turns, and each byte of input changes that. The byte
-     * {@link #EXPECT_SPINNING} also tells of threads that spin for ever.
+     * {@link #EXPECT_SPINNING} also tells of threads that spin for ever. {@link #SUSPEND} and {@link #RESUME} do only
+     * what they say.
      */
     static final class Server
     {
@@ -60,6 +63,11 @@ class ThreadPrioritiesTest
             start("orders", true);
             for (int input = System.in.read(); input >= 0; input = System.in.read())
             {
+                if (SUSPEND == input || RESUME == input)
+                {
+                    ThreadPriorities.suspend(SUSPEND == input);
+                    continue;
+                }
                 if (EXPECT_SPINNING == input)
                 {
                     ThreadPriorities.expectSpinning();
@@ -161,6 +169,22 @@ class ThreadPrioritiesTest
             tell(server, EXPECT_SPINNING);
 
             awaitField(server, "matching", REAL_TIME_PRIORITY_FIELD, 0);
+        }
+    }
+
+    @Test
+    void shouldHaveNoRealTimePriorityWhileItIsSuspended() throws Exception
+    {
+        assumeTrue(hasRight(), "real-time priority takes root, or CAP_SYS_NICE");
+        try (Subprocess server = server(List.of()))
+        {
+            awaitField(server, "matching", REAL_TIME_PRIORITY_FIELD, 10);
+
+            tell(server, SUSPEND);
+            awaitField(server, "matching", REAL_TIME_PRIORITY_FIELD, 0);
+
+            tell(server, RESUME);
+            awaitField(server, "matching", REAL_TIME_PRIORITY_FIELD, 10);
         }
     }
 
