@@ -107,10 +107,10 @@ public final class LiveCandles implements TradeReader.Listener
         reader.onEvent(templateId, buffer, offset);
     }
 
-    /** No event of a time before this second will come any more. */
+    /** No event of a time before this second will come any more. A clock that was ahead may take that back. */
     public void onQuiet(final long untilSeconds)
     {
-        quietUntilSeconds = Math.max(quietUntilSeconds, untilSeconds);
+        quietUntilSeconds = untilSeconds;
     }
 
     /** How far the venue's time has come: to the last event, or to the end of the quiet after it. */

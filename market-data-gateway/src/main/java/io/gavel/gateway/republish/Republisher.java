@@ -266,7 +266,7 @@ public final class Republisher implements EventListener, MarketListener
     private void passTime()
     {
         final boolean isLevel = null != venueClock && isLive() && !wasLeaderless;
-        if (isLevel)
+        if (isLevel && 0 != earlierVenueSeconds)
         {
             candles.onQuiet(earlierVenueSeconds);
         }

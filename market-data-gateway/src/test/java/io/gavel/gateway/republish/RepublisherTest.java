@@ -60,6 +60,11 @@ class RepublisherTest
 
         passSecond.accept(5);
         assertEquals(later.getEpochSecond(), candles.timeSeconds());
+
+        final Instant corrected = later.minus(Duration.ofMinutes(10));
+        republisher.followClock(Clock.fixed(corrected, ZoneOffset.UTC));
+        IntStream.of(6, 7).forEach(passSecond);
+        assertEquals(corrected.getEpochSecond(), candles.timeSeconds());
     }
 
     private static void deliver(final Republisher republisher, final EventEncoder events)
