@@ -375,10 +375,7 @@ public final class GavelClient implements AutoCloseable
         final Listing instrument = replace.symbol() != null ? core.instrument(replace.symbol()) : known;
         if (instrument != null)
         {
-            // The venue refuses ticks and lots of another instrument only if the request names that.
-            final boolean isInDoubt = (known == null || known.instrumentId() != instrument.instrumentId()) &&
-                behaviourVersion() >= SchemaVersion.behaviourOf(SchemaVersion.UNATTENDED);
-            return submit(replace.encode(instrument, isInDoubt || core.cache().hasPredecessor(instrument)), instrument);
+            return submit(replace.encode(instrument, ReplaceOrder.canNameInstrument(core)), instrument);
         }
         final CommandFuture<ExecutionReport> future = core.newCommandFuture();
         final ReplaceOrder terms = replace.copy();
@@ -404,7 +401,7 @@ public final class GavelClient implements AutoCloseable
     {
         if (order != null)
         {
-            submit(terms.encode(order.instrument(), core.cache().hasPredecessor(order.instrument())),
+            submit(terms.encode(order.instrument(), ReplaceOrder.canNameInstrument(core)),
                 order.instrument(), future);
         }
         else if (failure instanceof QueryRejectedException)

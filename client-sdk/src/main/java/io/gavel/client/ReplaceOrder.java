@@ -7,6 +7,7 @@ import io.gavel.schema.SelfTradePrevention;
 import io.gavel.schema.SelfTradeScope;
 import io.gavel.venue.Listing;
 import io.gavel.venue.OrderParties;
+import io.gavel.venue.SchemaVersion;
 
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -14,9 +15,9 @@ import java.time.Instant;
 import static io.gavel.client.transport.Message.message;
 
 /**
- * New terms for an open order: price and total quantity, both of which the venue needs; of a stop order that waits, the
- * stop price in place of a price that it does not have. It keeps its place in the queue only where the price stays, the
- * open quantity falls and nothing else changes.
+ * New terms for an open order. The venue needs the total quantity, and the price of an order that has a limit. Other
+ * terms stay unless they are set, so a quantity alone lowers a trailing stop without moving it. The order keeps its
+ * place in the queue only where the price stays, the open quantity falls and nothing else changes.
  */
 public final class ReplaceOrder
 {
@@ -226,7 +227,13 @@ public final class ReplaceOrder
         return symbol;
     }
 
-    /** Checks the request, and writes it. It names the instrument if the venue is to check that. */
+    /** Whether the venue knows the field by which it refuses the ticks and lots of another instrument. */
+    static boolean canNameInstrument(final ClientCore core)
+    {
+        return core.session().behaviourVersion() >= SchemaVersion.behaviourOf(SchemaVersion.UNATTENDED);
+    }
+
+    /** Checks the request, and writes it. */
     OrderCancelReplaceRequestEncoder encode(final Listing instrument, final boolean isNamed)
     {
         check();
@@ -252,11 +259,6 @@ public final class ReplaceOrder
 
     void check()
     {
-        if (price == null && stopPrice == null)
-        {
-            throw new InvalidOrderException("a replace needs a price: set ReplaceOrder.price, or " +
-                "ReplaceOrder.stopPrice for a stop order that has no other; the old one to keep it");
-        }
         if (quantity == null || quantity.signum() <= 0)
         {
             throw new InvalidOrderException("quantity " + quantity +

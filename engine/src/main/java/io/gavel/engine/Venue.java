@@ -378,6 +378,17 @@ public final class Venue
     public void beginClOrdIds()
     {
         participants.beginDay(behaviour.version() >= Behaviour.FIFTH);
+        for (int index = 1; index <= instruments.count(); index++)
+        {
+            instruments.at(index).trading().hasNewerIds = false;
+            instruments.at(index).trading().hasEarlierIds = false;
+        }
+        afterClOrdIdsFreed();
+    }
+
+    /** A new day has freed some or all client order ids. */
+    public void afterClOrdIdsFreed()
+    {
         ConnectionRoom.narrowIdle(this);
         capacity().recount(this);
     }

@@ -264,7 +264,7 @@ final class OpenOrderChecks
                 venue.pool().leavesLots(slot) + ", as reports have it " + tally.leaves(venue.pool().orderId(slot)));
         }
         checkMayBeOpen(slot, instrument, account, participant);
-        final long countedStop = orders.countsStop(slot) ? orders.stopTicks(slot) : 0;
+        final long countedStop = countedStopTicks(slot);
         final long notional = Math.max(orders.heldTicks(slot), countedStop) * instrument.tickLotMinor() * leaves;
         rested -= orders.isOneCancelsOther(slot) ? 1 : 0;
         open++;
@@ -291,6 +291,24 @@ final class OpenOrderChecks
         {
             firstExpireNs = Math.min(firstExpireNs, orders.expireTimeNs(slot));
         }
+    }
+
+    // A stop that trails, or whose price was reached on entry, counts at another price than its present one.
+    private long countedStopTicks(final int slot)
+    {
+        final Orders orders = venue.orders();
+        if (!orders.countsStop(slot))
+        {
+            return 0;
+        }
+        final long fixedTicks = orders.countedStopTicksIfSet(slot);
+        if (0 == fixedTicks || !orders.awaitsRise(slot) && 0 == orders.trail(slot))
+        {
+            return orders.stopTicks(slot);
+        }
+        assertTrue(!orders.awaitsRise(slot) || fixedTicks >= orders.stopTicks(slot), "at least at its stop price");
+
+        return fixedTicks;
     }
 
     private void addExit(final int entry, final Instrument instrument)

@@ -10,6 +10,7 @@ import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.InstrumentAdjustedDecoder;
 import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.Side;
+import io.gavel.venue.Feature;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -215,10 +216,33 @@ final class TradeTally
     {
         final int row = venue.accountExposures().find(account, instrumentId);
         final int position = venue.participantExposures().find(venue.accounts().participantId(account), instrumentId);
-        accountLots[row] += lots;
-        accountMinor[row] += minor;
-        participantLots[position] += lots;
-        participantMinor[position] += minor;
+        count(venue.accountExposures(), row, accountLots, accountMinor, lots, minor);
+        count(venue.participantExposures(), position, participantLots, participantMinor, lots, minor);
+    }
+
+    // A successor that has taken the day over counts all of it anew, in its own lots.
+    private void count(
+        final Exposures exposures, final int row, final long[] lots, final long[] minor, final long moreLots,
+        final long moreMinor)
+    {
+        final long lotsBefore = lots[row];
+        lots[row] += moreLots;
+        minor[row] += moreMinor;
+
+        final Instrument old = venue.instruments().get(exposures.item(row));
+        final Instrument next = venue.instruments().get(old.trading().successorId);
+        if (null == next || !venue.behaviour().has(Feature.INHERITED_CORRECTIONS))
+        {
+            return;
+        }
+        final int inherited = exposures.find(exposures.owner(row), next.instrumentId() | Exposures.INHERITED);
+        if (Exposures.NIL != inherited && 0 != minor[inherited])
+        {
+            final LongUnaryOperator convert = (count) -> -Math.floorDiv(-count * old.lotSize(), next.lotSize());
+            minor[inherited] += moreMinor;
+            count(exposures, exposures.find(exposures.owner(row), next.instrumentId()), lots, minor,
+                convert.applyAsLong(lots[row]) - convert.applyAsLong(lotsBefore), moreMinor);
+        }
     }
 
     /** What was traded today is what the limits count, and each trade was told to two. */

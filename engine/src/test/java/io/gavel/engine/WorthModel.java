@@ -11,6 +11,7 @@ import io.gavel.schema.TradeCorrectedDecoder;
 import io.gavel.schema.WorthLimitNearDecoder;
 import io.gavel.schema.WorthLimitSetDecoder;
 import io.gavel.schema.WorthType;
+import io.gavel.venue.Feature;
 import org.agrona.DirectBuffer;
 
 import java.math.BigInteger;
@@ -155,6 +156,8 @@ final class WorthModel
 
     private List<Long> today()
     {
-        return List.of((long)venue.day(), (long)venue.tradingDate(), venue.markets().nextRollNs());
+        final long dates = venue.behaviour().has(Feature.OWN_DAYS) ? venue.markets().sumOfDates() : venue.tradingDate();
+
+        return List.of((long)venue.day(), dates, venue.markets().nextRollNs());
     }
 }

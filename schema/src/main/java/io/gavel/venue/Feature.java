@@ -149,6 +149,22 @@ public enum Feature
     ORDER_PARTIES(20),
     /** After a restore, the ids of corporate actions begin above all that any shard has ever given out. */
     TIMED_ACTION_IDS(21),
+    /** Trades count, and client order ids stay taken, until the next day of their own instrument. */
+    OWN_DAYS(22),
+    /** No order trades for more than MAX_ORDER_NOTIONAL, at whatever prices. */
+    ORDER_CAPS(22),
+    /** A stop counts against limits at its stop price, and no later limit takes that room. */
+    STOP_ROOM(22),
+    /** A replaced stop loses its turn among the stops, as a replaced order loses its place in the book. */
+    STOP_TURNS(22),
+    /** A replace that only lowers the quantity is taken whenever a cancel is, and no limit refuses less risk. */
+    FREE_REDUCTIONS(22),
+    /** A full venue takes a withdrawn identity check, required terms, and money for a debt. */
+    DEBTS_AND_CHECKS_WHEN_FULL(22),
+    /** A bust or a correction also changes what the instrument's successors count against their day's limits. */
+    INHERITED_CORRECTIONS(22),
+    /** An LEI with the check digits 00, 01 or 99 is refused. */
+    STRICT_LEIS(22),
     /** A repeated identity check does not undo a later decision. */
     REMEMBERED_CHECKS(12);
 

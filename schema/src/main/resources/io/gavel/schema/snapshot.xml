@@ -6,7 +6,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="4"
-                   version="22"
+                   version="23"
                    semanticVersion="1.0"
                    description="Snapshots"
                    byteOrder="littleEndian">
@@ -179,6 +179,9 @@
             <field name="flags" id="21" type="int32" description="side, type, times, self-trade prevention, post-only, as the engine has them"/>
             <field name="trail" id="22" type="int64" description="distance of a stop price that follows the last trade: above 0 ticks, below 0 basis points"/>
             <field name="stopLimitTicks" id="23" type="int64" description="of a ONE_CANCELS_OTHER order"/>
+            <field name="surplusMinor" id="24" type="int64" sinceVersion="23" description="what its trades were worth beyond their lots at its limit"/>
+            <field name="countedStopTicks" id="25" type="int64" sinceVersion="23" description="at which a stop counts against limits; 0 for its stop price"/>
+            <field name="turnSeq" id="26" type="int64" sinceVersion="23" description="event by which a replaced stop lost its turn; else 0"/>
             <data name="clOrdId" id="5" type="ClOrdId"/>
         </group>
     </sbe:message>
@@ -260,6 +263,8 @@
             <field name="dayOver" id="19" type="uint8" description="1 until its next day begins"/>
             <field name="indicativeSide" id="17" type="Side"/>
             <field name="uncountedTrades" id="20" type="int64" sinceVersion="6" description="trades up to this number count against no limit of the day"/>
+            <field name="hasNewerIds" id="21" type="uint8" sinceVersion="23" description="1 where its day needs the client order ids behind SnapshotEarlierIds"/>
+            <field name="hasEarlierIds" id="22" type="uint8" sinceVersion="23" description="1 where its day needs those before that record"/>
         </group>
     </sbe:message>
 
@@ -449,6 +454,11 @@
         <field name="participantId" id="2" type="int32"/>
         <field name="bucketCount" id="3" type="int32"/>
         <field name="table" id="4" type="uint8" description="0 single ids, 1 bitmaps; 2 and 3 those of the generation before; 4 all that moves have brought"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotEarlierIds" id="100" sinceVersion="23" description="Where only some instruments have begun a new day: the tables of ids before this record are from before that, and the newer ones follow">
+        <field name="heldBytes" id="1" type="int64" description="what the earlier ids count for"/>
+        <field name="newerPeakBytes" id="2" type="int64" description="as in SnapshotCapacity"/>
     </sbe:message>
 
     <sbe:message name="SnapshotCorporateAction" id="41" sinceVersion="7" description="Where there was one: the newest, behind SnapshotBrackets">

@@ -98,7 +98,7 @@
         <validValue name="DISCONNECTED">14</validValue>
         <validValue name="DEAD_MAN">15</validValue>
         <validValue name="ACCOUNT_STATUS" description="the account was suspended or closed">16</validValue>
-        <validValue name="DAY_LIMIT" description="the day's notional limit was reached">17</validValue>
+        <validValue name="DAY_LIMIT" description="a limit on worth was reached: one of the day, or the order's cap">17</validValue>
         <validValue name="NO_ROOM" description="there is no room for another price level">18</validValue>
         <validValue name="DELISTED" description="from version 6: the instrument was delisted">19</validValue>
         <validValue name="TICK_OR_LOT_CHANGED" description="from version 6: the instrument got another tick or lot">20</validValue>

@@ -153,7 +153,7 @@ final class Notices
             case DISCONNECTED -> "was cancelled because your connection ended";
             case DEAD_MAN -> "was cancelled because your dead man's timer ran out";
             case ACCOUNT_STATUS -> "was cancelled because its account was suspended or closed";
-            case DAY_LIMIT -> "was cancelled because you reached your limit for the day";
+            case DAY_LIMIT -> "was cancelled because it reached your limit for the day or for one order";
             case NO_ROOM -> "was cancelled because the book had no room for its price";
             case DELISTED -> "was cancelled because the instrument was delisted, or moved within the venue";
             case TICK_OR_LOT_CHANGED -> "was cancelled because the instrument's tick or lot changed";

@@ -1,17 +1,15 @@
 package io.gavel.trading.service;
 
 import io.gavel.client.InstrumentGroup;
-import io.gavel.schema.TradingPhase;
 import io.gavel.trading.records.DayStarts;
 
-import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A log time at or before which the running day of client order ids began. No event tells when a calendar begins that
- * day, so its midnight stands in. For any thread.
+ * A log time at or before which the running days of all instruments began, and so their client order ids. No event
+ * tells when a calendar begins a day, so its midnight stands in. For any thread.
  */
 final class DayBegin
 {
@@ -21,26 +19,23 @@ final class DayBegin
     private volatile boolean hasCalendars = true;
     private volatile long calendarsNs;
 
-    /** A group that is open has begun its date. The calendar that is farthest east may have begun it first. */
+    /** Each calendar has begun its date, or an earlier one that has ended since. */
     void onGroups(final List<InstrumentGroup> all)
     {
         final List<InstrumentGroup> groups = all.stream().filter(group -> !group.zone().isEmpty()).toList();
         hasCalendars = !groups.isEmpty();
-        groups.stream().filter(DayBegin::isOpen).map(InstrumentGroup::tradingDate).max(LocalDate::compareTo)
-            .map(date -> groups.stream().mapToLong(group -> date.atStartOfDay(ZoneId.of(group.zone())).toEpochSecond())
-                .min().orElseThrow())
-            .ifPresent(second -> calendarsNs = Math.max(calendarsNs, TimeUnit.SECONDS.toNanos(second)));
+        calendarsNs = TimeUnit.SECONDS.toNanos(groups.stream().filter(group -> group.tradingDate() != null)
+            .mapToLong(group -> group.tradingDate().atStartOfDay(ZoneId.of(group.zone())).toEpochSecond())
+            .min().orElse(0));
     }
 
-    private static boolean isOpen(final InstrumentGroup group)
-    {
-        return group.tradingDate() != null && group.phase() != TradingPhase.CLOSED &&
-            group.phase() != TradingPhase.POST_CLOSE;
-    }
-
-    /** Beside calendars, a roll frees the ids only on some days. */
     long ns(final DayStarts starts)
     {
-        return Math.max(0, Math.max(starts.closedNs(), hasCalendars ? calendarsNs : starts.rolledNs()) - MARGIN_NS);
+        // A roll that is over a day before the calendars' dates has been turned off.
+        final boolean rolls = starts.rolledNs() > calendarsNs - TimeUnit.DAYS.toNanos(1);
+        final long besideCalendarsNs = rolls ? Math.min(calendarsNs, starts.rolledNs()) : calendarsNs;
+        final long beganNs = hasCalendars ? besideCalendarsNs : starts.rolledNs();
+
+        return Math.max(0, Math.max(starts.closedNs(), beganNs) - MARGIN_NS);
     }
 }

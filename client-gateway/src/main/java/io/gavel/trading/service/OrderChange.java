@@ -26,7 +26,7 @@ public record OrderChange(BigDecimal price, BigDecimal orderQty, BigDecimal stop
         final ReplaceOrder replace = id.toReplace().symbol(order.symbol())
             .price(price != null || !hasLimit ? price : order.price())
             .quantity(orderQty == null ? order.orderQty() : orderQty)
-            .stopPrice(stopPrice != null || hasLimit ? stopPrice : order.stopPrice())
+            .stopPrice(stopPrice)
             .expireTime(expireTime);
         if (clOrdId != null)
         {

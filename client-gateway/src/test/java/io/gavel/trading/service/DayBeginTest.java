@@ -26,14 +26,14 @@ class DayBeginTest
     }
 
     @Test
-    void shouldTakeTheFirstMidnightOfADateThatACalendarHasBegun()
+    void shouldTakeTheEarliestDayThatIsStillUnderWay()
     {
-        final DayStarts rolled = new DayStarts(0, ns("2026-03-03T00:00:00Z"));
-        final InstrumentGroup tokyo = group(TradingPhase.CLOSED, "2026-03-03", "Asia/Tokyo");
-        begin.onGroups(List.of(tokyo, group(TradingPhase.CONTINUOUS, "2026-03-02", "America/New_York")));
-        assertEquals(ns("2026-03-01T14:59:59Z"), begin.ns(rolled));
-        begin.onGroups(List.of(tokyo, group(TradingPhase.CLOSED, "2026-03-02", "America/New_York")));
-        assertEquals(ns("2026-03-01T14:59:59Z"), begin.ns(rolled));
+        begin.onGroups(List.of(group(TradingPhase.CONTINUOUS, "2026-03-03", "Asia/Tokyo"),
+            group(TradingPhase.CONTINUOUS, "2026-03-02", "America/New_York")));
+
+        assertEquals(ns("2026-03-02T04:59:59Z"), begin.ns(new DayStarts(0, ns("2026-03-03T00:00:00Z"))));
+        assertEquals(ns("2026-03-01T23:59:59Z"), begin.ns(new DayStarts(0, ns("2026-03-02T00:00:00Z"))));
+        assertEquals(ns("2026-03-02T04:59:59Z"), begin.ns(new DayStarts(0, ns("2026-01-01T00:00:00Z"))));
     }
 
     private static InstrumentGroup group(final TradingPhase phase, final String date, final String zone)

@@ -79,7 +79,8 @@ public final class AdminAdapter
         final MassCancels massCancels = trading.massCancels();
         this.connections = connections;
         context = new CommandContext(venue, events, reports);
-        cluster = new ClusterCommands(context, output, new SnapshotWriter(venue, massCancels, phases.indicatives()));
+        cluster = new ClusterCommands(
+            context, output, new SnapshotWriter(venue, massCancels, phases.indicatives()), trading.openOrders);
         capacity = new CapacityCommands(context);
         listings = new ListingCommands(context, phases, massCancels);
         this.phases = new PhaseCommands(context, phases, calendars);

@@ -5,6 +5,8 @@ import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Venue;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.market.ClOrdIdDays;
+import io.gavel.engine.order.OpenOrders;
 import io.gavel.engine.snapshot.PublicHashes;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
@@ -20,9 +22,13 @@ final class ClusterCommands
     private final EventEncoder events;
     private final EngineOutput output;
     private final SnapshotWriter snapshotWriter;
+    private final OpenOrders openOrders;
 
-    ClusterCommands(final CommandContext context, final EngineOutput output, final SnapshotWriter snapshotWriter)
+    ClusterCommands(
+        final CommandContext context, final EngineOutput output, final SnapshotWriter snapshotWriter,
+        final OpenOrders openOrders)
     {
+        this.openOrders = openOrders;
         this.context = context;
         this.output = output;
         this.snapshotWriter = snapshotWriter;
@@ -58,6 +64,14 @@ final class ClusterCommands
             if (Feature.TOLD_POSITIONS.behaviour() == next)
             {
                 venue.shards().beginPositions(venue.assets().ids().all(), venue.timeNs());
+            }
+            if (Feature.OWN_DAYS.behaviour() == next)
+            {
+                ClOrdIdDays.beginNoting(venue);
+            }
+            if (Feature.STOP_ROOM.behaviour() == next)
+            {
+                openOrders.countWaitingStops();
             }
         }
         if (context.answer(next, reason))

@@ -129,6 +129,10 @@ final class LedgerCommands
         {
             return false;
         }
+        if (context.hasRoomToPayDebt(accountId, assetId))
+        {
+            return true;
+        }
         final boolean addsBalance = Ledger.NIL == ledger.find(accountId, assetId);
         if (addsBalance && !context.hasRoomFor(Table.BALANCES, Table.BALANCE_BYTES))
         {
@@ -443,6 +447,39 @@ final class LedgerCommands
     private void expose(final Exposures exposures, final int ownerId, final int backLots)
     {
         final int row = exposures.find(ownerId, trade.instrumentId());
+        final long lotsBefore = exposures.dayTradedLots(row);
+        takeBack(exposures, row, backLots);
+        if (venue.behaviour().has(Feature.INHERITED_CORRECTIONS))
+        {
+            exposeSuccessor(exposures, ownerId, instrument, lotsBefore);
+        }
+    }
+
+    // A successor has taken over what its predecessor had traded, in its own lots and rounded up.
+    private void exposeSuccessor(
+        final Exposures exposures, final int ownerId, final Instrument predecessor, final long lotsBefore)
+    {
+        final Instrument successor = venue.instruments().get(predecessor.trading().successorId);
+        final int inherited = null == successor ?
+            Exposures.NIL : exposures.find(ownerId, successor.instrumentId() | Exposures.INHERITED);
+        if (0 == exposures.dayTradedNotionalMinor(inherited))
+        {
+            return;
+        }
+
+        final long lotsAfter = exposures.dayTradedLots(exposures.find(ownerId, predecessor.instrumentId()));
+        final long backLots =
+            ListingCommands.convert(lotsBefore, predecessor.lotSize(), successor.lotSize(), RoundingMode.UP) -
+            ListingCommands.convert(lotsAfter, predecessor.lotSize(), successor.lotSize(), RoundingMode.UP);
+        final int row = exposures.find(ownerId, successor.instrumentId());
+        final long successorLotsBefore = exposures.dayTradedLots(row);
+        takeBack(exposures, inherited, 0);
+        takeBack(exposures, row, backLots);
+        exposeSuccessor(exposures, ownerId, successor, successorLotsBefore);
+    }
+
+    private void takeBack(final Exposures exposures, final int row, final long backLots)
+    {
         exposures.onBust(row, backLots, Math.max(0, backMinor));
         exposures.onTrade(row, 0, Math.max(0, -backMinor));
     }

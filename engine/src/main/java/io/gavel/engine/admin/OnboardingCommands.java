@@ -168,7 +168,9 @@ final class OnboardingCommands
         }
         final boolean isKept = venue.behaviour().has(Feature.REMEMBERED_CHECKS) && 0 == venue.shards().ownId;
         final boolean suspends = AccountStatus.SUSPENDED == status && status != before;
-        final boolean needsRoom = isKept && !suspends && !checks.isKnown(accountId, report);
+        final boolean withdraws = AccountStatus.VERIFIED == before && status != before &&
+            venue.behaviour().has(Feature.DEBTS_AND_CHECKS_WHEN_FULL);
+        final boolean needsRoom = isKept && !suspends && !withdraws && !checks.isKnown(accountId, report);
         final boolean hasRoom = !needsRoom || context.hasRoomFor(Table.REFERENCE_DATA, Table.IDENTITY_CHECK_BYTES);
         final boolean letsOut = AccountStatus.VERIFIED == status && status != before;
         if (context.answer(0, hasRoom || letsOut && context.reserve.coversExit() ? NONE : RejectReason.TOO_MANY))

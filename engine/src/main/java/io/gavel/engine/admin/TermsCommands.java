@@ -9,6 +9,7 @@ import io.gavel.schema.ParticipantTermsSetEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SetLeiDecoder;
 import io.gavel.schema.SetRequiredTermsDecoder;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Lei;
 
 import java.util.function.UnaryOperator;
@@ -21,7 +22,10 @@ record TermsCommands(CommandContext context)
     void onSetLei(final SetLeiDecoder command)
     {
         final String lei = command.lei();
-        set(command.participantId(), lei.isEmpty() || Lei.hasRightRemainder(lei) ? NONE : INVALID_LEI,
+        // A copy may bring an LEI that older rules have accepted.
+        final boolean isStrict = context.venue.behaviour().has(Feature.STRICT_LEIS) && !context.isCopy();
+        final boolean isValid = isStrict ? Lei.isValid(lei) : Lei.hasRightRemainder(lei);
+        set(command.participantId(), lei.isEmpty() || isValid ? NONE : INVALID_LEI,
             (terms) -> new Terms(lei, terms.required()));
     }
 
@@ -32,14 +36,26 @@ record TermsCommands(CommandContext context)
             (terms) -> new Terms(terms.lei(), required));
     }
 
+    // Required terms are a restriction, which a full venue takes too. No participant has more than one such row.
+    private boolean hasRoomFor(final Terms before, final Terms terms)
+    {
+        final boolean grows = before.isEmpty() && !terms.isEmpty();
+        final boolean restricts =
+            0 != terms.required() && context.venue.behaviour().has(Feature.DEBTS_AND_CHECKS_WHEN_FULL);
+
+        return !grows || restricts || context.hasRoomFor(Table.REFERENCE_DATA, Table.PARTICIPANT_TERMS_BYTES);
+    }
+
     private void set(final int id, final RejectReason ofValue, final UnaryOperator<Terms> change)
     {
         final Participant participant = context.venue.participants().get(id);
         final Terms before = null == participant ? Terms.NONE : participant.terms();
         final Terms terms = change.apply(before);
-        final boolean grows = before.isEmpty() && !terms.isEmpty();
-        final RejectReason reason = null == participant ? UNKNOWN_PARTICIPANT : NONE != ofValue ? ofValue :
-            grows && !context.hasRoomFor(Table.REFERENCE_DATA, Table.PARTICIPANT_TERMS_BYTES) ? TOO_MANY : NONE;
+        RejectReason reason = null == participant ? UNKNOWN_PARTICIPANT : ofValue;
+        if (NONE == reason && !hasRoomFor(before, terms))
+        {
+            reason = TOO_MANY;
+        }
         if (context.answer(0, reason))
         {
             new Filling(context.venue).beforeAccess(id);

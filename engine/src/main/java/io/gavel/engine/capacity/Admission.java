@@ -2,6 +2,7 @@ package io.gavel.engine.capacity;
 
 import io.gavel.engine.Venue;
 import io.gavel.engine.book.OrderPool;
+import io.gavel.engine.participant.EarlierIds;
 import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.StaffLogons;
@@ -151,7 +152,9 @@ public final class Admission
     // Who has just been given a window must be able to go on, as only new ids push the old ones out.
     private long idBytes(final Participant participant)
     {
-        final long bytes = participant.usedIdBytes() + participant.clOrdIds().bytes();
+        final EarlierIds earlier = venue.participants().earlierIds();
+        final long earlierBytes = null == earlier ? 0 : earlier.bytes(participant);
+        final long bytes = participant.usedIdBytes() + earlierBytes + participant.clOrdIds().bytes();
         final long window = venue.participantLimits().limit(participant.participantId(), 0, LimitType.CL_ORD_ID_WINDOW);
         return window > 0 && window < bytes ? Math.min(bytes, 2 * window * UsedIds.ID_BYTES_MAX) : bytes;
     }

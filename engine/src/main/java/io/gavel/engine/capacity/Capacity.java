@@ -4,6 +4,7 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.participant.ApiKeys;
+import io.gavel.engine.participant.EarlierIds;
 import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
@@ -171,8 +172,8 @@ public final class Capacity
         final long liveExposures = venue.accountExposures().liveRows() + venue.participantExposures().liveRows();
         final long peakExposures = venue.accountExposures().peakRows() + venue.participantExposures().peakRows();
         note(Table.EXPOSURES, liveExposures * Table.EXPOSURE_BYTES, peakExposures * Table.EXPOSURE_BYTES);
-        final long busy = venue.behaviour().has(Feature.MANY_CUSTOMERS) ? venue.participants().dayIds().busyCount() : 0;
-        final long otherIdBytes = olderIdBytes + busy * Table.CUSTOMER_EXTRA_BYTES;
+        final EarlierIds earlierIds = venue.participants().earlierIds();
+        final long otherIdBytes = olderIdBytes + busyBytes(venue) + (null == earlierIds ? 0 : earlierIds.heldBytes());
         note(Table.CL_ORD_IDS, otherIdBytes + venue.participants().idBlocks().bytes(),
             otherIdBytes + venue.participants().idBlocks().peakBytes());
         final long debts = venue.behaviour().has(Feature.SHARED_DEBTS) ? venue.accounts().debtors().count() : 0;
@@ -236,6 +237,19 @@ public final class Capacity
     {
         return (long)venue.participants().count() *
             (venue.behaviour().has(Feature.MANY_CUSTOMERS) ? Table.PAGED_VOLUMES_BYTES : Table.VOLUMES_BYTES);
+    }
+
+    /** The memory that the newer client order ids keep. */
+    public long newerIdBytes(final Venue venue)
+    {
+        return busyBytes(venue) + venue.participants().idBlocks().peakBytes();
+    }
+
+    private static long busyBytes(final Venue venue)
+    {
+        final long busy = venue.behaviour().has(Feature.MANY_CUSTOMERS) ? venue.participants().dayIds().busyCount() : 0;
+
+        return busy * Table.CUSTOMER_EXTRA_BYTES;
     }
 
     private void note(final Table table, final long live, final long peak)

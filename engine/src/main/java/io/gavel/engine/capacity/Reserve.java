@@ -18,6 +18,7 @@ public final class Reserve
     public static final int FEW_ROWS = 4;
 
     private static final int CAPACITY_DIVISOR = 16;
+    private static final int DEBTS_DIVISOR = 8;
     private static final long BYTES_MIN = 16 << 20;
 
     private final Venue venue;
@@ -112,6 +113,12 @@ public final class Reserve
     public boolean coversExit(final int ownRows)
     {
         return usedBytes(venue) < bytes(venue) / (ownRows < FEW_ROWS ? 1 : 2);
+    }
+
+    /** For a row that the payment of a debt needs. It may go a little beyond, where withdrawals have used all. */
+    public boolean coversDebtPayment()
+    {
+        return usedBytes(venue) < bytes(venue) + bytes(venue) / DEBTS_DIVISOR;
     }
 
     /** For what may be needed on the way out, but has other uses too. It gets the first quarter only. */

@@ -164,6 +164,15 @@ public final class CommandContext
             amountMinor <= venue.accounts().funds().debtMinor(accountId, assetId);
     }
 
+    /** Whether money that comes to an account would pay its trader's debt, so that it may use the reserve. */
+    public boolean hasRoomToPayDebt(final int accountId, final int assetId)
+    {
+        final int traderId = venue.accounts().participantId(accountId);
+
+        return venue.behaviour().has(Feature.DEBTS_AND_CHECKS_WHEN_FULL) &&
+            venue.accounts().debtors().accountsOf(traderId, assetId).length > 0 && reserve.coversDebtPayment();
+    }
+
     /** Whether the sender may add so many bytes to a table. A refused copy would hold up all that follow it. */
     public boolean hasRoomFor(final Table table, final long bytes)
     {

@@ -73,6 +73,18 @@ public final class Bookings
             context.hasRoomFor(Table.REFERENCE_DATA, Table.WITHDRAWAL_BYTES + 2 * Table.FUNDING_DAY_BYTES);
     }
 
+    /** The same for a deposit, which may use the reserve if it pays a debt. */
+    boolean hasRoomForDeposit(final int accountId, final int assetId)
+    {
+        return hasRoomForPayment(accountId, assetId) ||
+            custody.payments().count() < Payments.ROWS_MAX && hasRoomToPayDebt(accountId, assetId);
+    }
+
+    boolean hasRoomToPayDebt(final int accountId, final int assetId)
+    {
+        return ledger.canObtain(accountId, assetId) && context.hasRoomToPayDebt(accountId, assetId);
+    }
+
     /** The same for a withdrawal, which may use the reserve. Its trader has so many recent ones. */
     boolean hasRoomForWithdrawal(final Payment.Instruction wanted, final IntSupplier recentCount)
     {

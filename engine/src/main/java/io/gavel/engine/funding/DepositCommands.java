@@ -92,7 +92,7 @@ public final class DepositCommands
         final Place place = versions.placeOfNew(version, false);
         final RejectReason timing = versions.checkNew(version, REVERSED != status);
         if (!context.answer(paymentId, NONE != timing ? timing :
-            checkNews(deposit, status, place, bookings.hasRoomForPayment(accountId, assetId))))
+            checkNews(deposit, status, place, bookings.hasRoomForDeposit(accountId, assetId))))
         {
             return;
         }
@@ -112,8 +112,10 @@ public final class DepositCommands
     {
         final Payment.Instruction deposit = known.instruction();
         final Place place = versions.placeOfMove(known, version);
+        final boolean hasRoom = bookings.hasRoomForBalance(deposit.accountId(), deposit.assetId()) ||
+            bookings.hasRoomToPayDebt(deposit.accountId(), deposit.assetId());
         if (context.answer(known.paymentId(), versions.awaitsAction(known, version) ? RejectReason.NOT_RECONCILED :
-            checkNews(deposit, CREDITED, place, bookings.hasRoomForBalance(deposit.accountId(), deposit.assetId()))))
+            checkNews(deposit, CREDITED, place, hasRoom)))
         {
             credit(change(known.at(place), CREDITED));
         }

@@ -47,6 +47,9 @@ public final class TradingState
 
     /** The last trade's number when only some instruments began a day for limits: those up to it count no more. */
     public long uncountedTrades;
+    /** Whether orders of its day have used client order ids that are among the newer ones, or the earlier ones. */
+    public boolean hasNewerIds;
+    public boolean hasEarlierIds;
 
     private final DayStatistics day = new DayStatistics();
     private final WatchedOrders watched;

@@ -7,11 +7,13 @@ import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.calendar.TradingCalendar;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.order.Trading;
 import io.gavel.schema.DayRolledEncoder;
 import io.gavel.schema.PhaseReason;
 import io.gavel.schema.TradingPhase;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** Takes groups of instruments through the day, by their calendars and as operators say, in slices. */
@@ -46,8 +48,32 @@ public final class Calendars
     /** Gives a group a calendar; the group goes into the phase that it says at once. */
     public void set(final TradingCalendar calendar)
     {
-        follow(venue.markets().group(calendar.groupId()), calendar);
+        final int groupId = calendar.groupId();
+        if (!days.areOwn())
+        {
+            endMissedDay(groupId, calendar);
+        }
+        else if (!Group.isClosed(calendar.phaseAt(venue.timeNs())))
+        {
+            final Group opened = scheduled(groupId, calendar);
+            days.onOpeningByOperator(opened);
+            goOnUnderDateOf(opened);
+        }
+        enterScheduledPhase(groupId, calendar);
         wantTimer();
+    }
+
+    // A calendar of another zone may have another date, which ends no day that is under way.
+    private void goOnUnderDateOf(final Group group)
+    {
+        for (int index = 1; index <= venue.instruments().count(); index++)
+        {
+            final TradingState state = venue.instruments().at(index).trading();
+            if (group.groupId() == state.groupId && !state.isDayOver)
+            {
+                state.tradingDate = group.tradingDate();
+            }
+        }
     }
 
     /** Days roll from now on, or with null do not. The day that is under way ends at the next such time. */
@@ -63,14 +89,16 @@ public final class Calendars
      */
     public void onTimer()
     {
+        final List<Group> due = new ArrayList<>();
         for (int id = 0; id < Markets.GROUPS; id++)
         {
-            final Group group = venue.markets().group(id);
-            if (group.nextChangeNs() <= venue.timeNs())
+            if (venue.markets().group(id).nextChangeNs() <= venue.timeNs())
             {
-                follow(group, group.calendar());
+                due.add(venue.markets().group(id));
             }
         }
+        follow(due);
+
         final Markets markets = venue.markets();
         if (null != markets.roll() && markets.nextRollNs() <= venue.timeNs())
         {
@@ -82,21 +110,60 @@ public final class Calendars
         wantTimer();
     }
 
-    private void follow(final Group group, final TradingCalendar calendar)
+    private void follow(final List<Group> due)
+    {
+        if (!days.areOwn())
+        {
+            for (final Group group : due)
+            {
+                endMissedDay(group.groupId(), group.calendar());
+                enterScheduledPhase(group.groupId(), group.calendar());
+            }
+            return;
+        }
+
+        // Groups that open together begin their day together, which is one step if they have all instruments.
+        final int[] dateOfGroup = new int[Markets.GROUPS];
+        for (final Group group : due)
+        {
+            endMissedDay(group.groupId(), group.calendar());
+            final Group next = scheduled(group.groupId(), group.calendar());
+            final boolean opens =
+                Group.isClosed(venue.markets().group(group.groupId()).phase()) && !Group.isClosed(next.phase());
+            dateOfGroup[group.groupId()] = opens ? next.tradingDate() : 0;
+        }
+        days.onScheduledOpening(dateOfGroup);
+        due.forEach((group) -> enterScheduledPhase(group.groupId(), group.calendar()));
+    }
+
+    // Closes a group that is still open on an earlier date.
+    private void endMissedDay(final int groupId, final TradingCalendar calendar)
+    {
+        final Group group = venue.markets().group(groupId);
+        final Group next = scheduled(groupId, calendar);
+        final int before = group.tradingDate();
+        final boolean mayAwaitClose = TradingPhase.POST_CLOSE == group.phase() && venue.otherClusters().delaysClose();
+        if (0 != before && next.tradingDate() != before && (!Group.isClosed(group.phase()) || mayAwaitClose))
+        {
+            change(new Group(groupId, calendar, TradingPhase.POST_CLOSE, before, next.nextChangeNs()));
+            addStep(groupId, TradingPhase.POST_CLOSE, true);
+        }
+    }
+
+    private void enterScheduledPhase(final int groupId, final TradingCalendar calendar)
+    {
+        final Group next = scheduled(groupId, calendar);
+        change(next);
+        addStep(groupId, next.phase(), true);
+    }
+
+    // The group as its calendar has it now.
+    private Group scheduled(final int groupId, final TradingCalendar calendar)
     {
         final long nowNs = venue.timeNs();
-        final long nextChangeNs = calendar.nextChangeNs(nowNs);
-        final int before = group.tradingDate();
-        final int date = calendar.tradingDateAt(nowNs);
-        final boolean mayAwaitClose = TradingPhase.POST_CLOSE == group.phase() && venue.otherClusters().delaysClose();
-        if (0 != before && date != before && (!Group.isClosed(group.phase()) || mayAwaitClose))
-        {
-            change(new Group(group.groupId(), calendar, TradingPhase.POST_CLOSE, before, nextChangeNs));
-            addStep(group.groupId(), TradingPhase.POST_CLOSE, true);
-        }
-        final TradingPhase phase = calendar.phaseAt(nowNs);
-        change(new Group(group.groupId(), calendar, phase, date, nextChangeNs));
-        addStep(group.groupId(), phase, true);
+
+        return new Group(
+            groupId, calendar, calendar.phaseAt(nowNs), calendar.tradingDateAt(nowNs), calendar.nextChangeNs(nowNs));
     }
 
     /** An operator puts a group into a phase, or {@link Markets#EVERY_GROUP}. */
@@ -107,6 +174,11 @@ public final class Calendars
             if (Markets.EVERY_GROUP == groupId || id == groupId)
             {
                 final Group group = venue.markets().group(id);
+                final boolean opens = Group.isClosed(group.phase()) && !Group.isClosed(phase);
+                if (opens && null != group.calendar() && days.areOwn())
+                {
+                    days.onOpeningByOperator(group);
+                }
                 change(new Group(id, group.calendar(), phase, group.tradingDate(), group.nextChangeNs()));
             }
         }
@@ -118,7 +190,7 @@ public final class Calendars
         venue.markets().group(group);
         if (group.tradingDate() > venue.tradingDate() && !Group.isClosed(group.phase()))
         {
-            days.onNewDate(group.tradingDate());
+            days.onNewestDate(group.tradingDate());
         }
     }
 

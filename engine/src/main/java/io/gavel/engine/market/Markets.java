@@ -20,6 +20,7 @@ public final class Markets
     private boolean isHalted;
     private Step resume;
     private DayRoll roll;
+    private long sumOfDates;
     private long nextRollNs = Group.NO_CHANGE;
 
     /** Groups without calendars, in continuous trading. */
@@ -66,7 +67,14 @@ public final class Markets
     /** Puts a group in the place of the one with its id. */
     public void group(final Group group)
     {
+        sumOfDates += group.tradingDate() - groups[group.groupId()].tradingDate();
         groups[group.groupId()] = group;
+    }
+
+    /** Of all groups, so it changes whenever one of them comes to another date. */
+    public long sumOfDates()
+    {
+        return sumOfDates;
     }
 
     public static boolean isGroup(final int groupId)

@@ -199,6 +199,7 @@ public final class Phases implements Trading.Pauses
         {
             state.tradingDate = group.tradingDate();
         }
+        new Days(venue).onMoved(instrument, group);
         enter(instrument, group.phase(), PhaseReason.OPERATOR, 0);
     }
 

@@ -35,6 +35,8 @@ public final class Candidate
     int feeRate;
     /** Whether it is a replace that only lowers the quantity, and so keeps the order's place in the queue. */
     boolean isReduction;
+    /** Whether it is any other replace that only takes risk away, which no limit refuses. */
+    boolean lowersRisk;
     /** Whether its sender would bring missing funds from another cluster, and then send it again. */
     boolean mayFetchFunds;
     /** Whether it is sure to fit the day's limits of worth if it rests without trading. */
@@ -85,6 +87,12 @@ public final class Candidate
         }
         rows.find((int)accountId, owner.participantId(), instrument);
         rows.openOrders = owner.openOrders();
+    }
+
+    /** The best price of the other side, if the order may trade with that side at once; else 0. */
+    long bestTicksAtOnce(final Side side)
+    {
+        return instrument.trading().isContinuous() ? instrument.book().bestPriceTicks(OpenOrders.opposite(side)) : 0;
     }
 
     /** A market order in an auction has got a limit from the collar. */

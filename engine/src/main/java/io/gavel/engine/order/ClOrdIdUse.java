@@ -5,6 +5,7 @@ import io.gavel.engine.ClOrdId;
 import io.gavel.engine.SaltedHash;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Admission;
+import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.ClOrdIdQueryDecoder;
@@ -70,9 +71,10 @@ public final class ClOrdIdUse
         return hasRoom ? RejectReason.NONE : RejectReason.CL_ORD_IDS_FULL;
     }
 
-    /** Uses the id that was checked last. */
-    void use(final Participant participant)
+    /** Uses the id that was checked last, for an order of an instrument. */
+    void use(final Participant participant, final Instrument instrument)
     {
+        instrument.trading().hasNewerIds = true;
         if (hasUsedIds())
         {
             participant.useId(

@@ -5,7 +5,7 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.instrument.Instrument;
-import io.gavel.engine.risk.DayAllowance;
+import io.gavel.engine.risk.Allowance;
 import io.gavel.schema.SelfTradePrevention;
 import io.gavel.schema.SelfTradeScope;
 import io.gavel.schema.Side;
@@ -24,7 +24,7 @@ final class FillCheck
     private final Venue venue;
     private final OpenOrders openOrders;
     private final MassCancels massCancels;
-    private final DayAllowance allowance;
+    private final Allowance allowance;
     // The orders of one level in their order, with peaks that come to the tail.
     private int[] slots = new int[64];
     private int[] shown = new int[64];
@@ -45,11 +45,15 @@ final class FillCheck
         this.venue = venue;
         this.openOrders = openOrders;
         this.massCancels = massCancels;
-        allowance = new DayAllowance(venue);
+        allowance = new Allowance(venue);
     }
 
-    /** Whether an order, committed and in no book, would trade so many lots at once. */
-    boolean wouldTrade(final Order order, final int lots)
+    /**
+     * Whether an order, committed and in no book, would trade so many lots at once.
+     *
+     * @param roomMinor the worth that no limit takes from it.
+     */
+    boolean wouldTrade(final Order order, final int lots, final long roomMinor)
     {
         final int slot = order.slot;
         final Instrument ofOrder = order.instrument;
@@ -66,7 +70,7 @@ final class FillCheck
         left = orders.leavesQty(slot);
         lastTicks = ofOrder.trading().lastTicks;
         cashMinor = order.paysAsItTrades() ? venue.accounts().balances().available(orders.quoteRow(slot)) : -1;
-        OpenOrders.lookUpAllowance(allowance, order);
+        order.lookUpAllowance(allowance, roomMinor);
         if (dependsOnlyOnBook(slot) && book.lotsAvailable(orders.side(slot), limitTicks, lots) >= lots)
         {
             return true;

@@ -50,6 +50,8 @@ final class MarketChecks
         {
             return reason;
         }
+        countStop(candidate, candidate.form.awaitsRise());
+
         return checkStopWaits(candidate, candidate.form.awaitsRise());
     }
 
@@ -65,7 +67,42 @@ final class MarketChecks
         {
             return reason;
         }
+        if (candidate.form.isPlain)
+        {
+            return NONE;
+        }
+        countStopAfterReplace(candidate);
+
         return checkStopWaits(candidate, OrderFlags.awaitsRise(candidate.replaced.flags));
+    }
+
+    // A stop whose price is reached already trades near the last price, so it counts at that if it is higher.
+    private void countStop(final Candidate candidate, final boolean awaitsRise)
+    {
+        final OrderForm form = candidate.form;
+        if (0 != form.stopTicks && venue.behaviour().has(Feature.STOP_ROOM))
+        {
+            form.countedStopTicks = Math.max(form.stopTicks, awaitsRise ? candidate.instrument.trading().lastTicks : 0);
+        }
+    }
+
+    // A trailing stop that neither moves nor grows keeps the price at which it counts.
+    private void countStopAfterReplace(final Candidate candidate)
+    {
+        final OrderForm form = candidate.form;
+        final Order order = candidate.replaced;
+        if (!OrderFlags.countsStop(order.flags))
+        {
+            return;
+        }
+        if (form.stopTicks == venue.orders().stopTicks(order.slot) && form.lots <= order.orderQty)
+        {
+            form.countedStopTicks = venue.orders().countedStopTicksIfSet(order.slot);
+        }
+        else
+        {
+            countStop(candidate, OrderFlags.awaitsRise(order.flags));
+        }
     }
 
     /** Passes a price of 0, which means that none is given. */

@@ -6,7 +6,8 @@ import io.gavel.engine.book.MatchListener;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
-import io.gavel.engine.risk.DayAllowance;
+import io.gavel.engine.risk.Allowance;
+import io.gavel.engine.risk.Exposures;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.SelfTradePrevention;
@@ -28,7 +29,7 @@ final class Matcher implements MatchListener
     private final OpenOrders openOrders;
     private final Trades trades;
     private final FillCheck fillCheck;
-    private final DayAllowance allowance;
+    private final Allowance allowance;
     private final MassCancels massCancels;
     private final TriggeredStops triggeredStops;
     private final ReadAhead ahead;
@@ -40,6 +41,9 @@ final class Matcher implements MatchListener
     // The state of the match that is under way.
     private Order aggressor;
     private Instrument instrument;
+    // The worth that no limit takes from the aggressor, and the worth of all its trades so far.
+    private long roomMinor;
+    private long tradedMinor;
     // Why the aggressor trades no further, although the book has more. NONE while nothing has stopped it.
     private CancelReason stopReason = CancelReason.NONE;
     // Whether self-trade prevention lowers both orders in place of the next trade.
@@ -58,7 +62,7 @@ final class Matcher implements MatchListener
         this.trades = trades;
         this.fillCheck = fillCheck;
         this.massCancels = massCancels;
-        allowance = new DayAllowance(venue);
+        allowance = new Allowance(venue);
         triggeredStops = new TriggeredStops(venue, massCancels);
         ahead = new ReadAhead(venue);
         resting = new Order(venue);
@@ -79,6 +83,7 @@ final class Matcher implements MatchListener
             return;
         }
         instrument = order.instrument;
+        roomMinor = isWithinDayLimits ? order.boundMinor : order.stopRoomMinor();
         if (needsNoParking || !parkOrTrigger(order))
         {
             trade(order);
@@ -101,6 +106,7 @@ final class Matcher implements MatchListener
         {
             pauses.onPauseDue(instrument);
         }
+        roomMinor = exit.stopRoomMinor();
         if (parkOrTrigger(exit))
         {
             return;
@@ -151,6 +157,7 @@ final class Matcher implements MatchListener
     private void trade(final Order order)
     {
         aggressor = order;
+        tradedMinor = order.tradedMinor();
         stopReason = reasonNotToTrade(order);
         if (CancelReason.NONE == stopReason)
         {
@@ -164,6 +171,7 @@ final class Matcher implements MatchListener
         final CancelReason reason = reasonToCancelRemainder(order);
         if (CancelReason.NONE == reason)
         {
+            order.noteTraded(tradedMinor);
             openOrders.rest(order);
         }
         else
@@ -190,12 +198,12 @@ final class Matcher implements MatchListener
 
     private boolean wouldTrade(final Order order, final int lots)
     {
-        return 0 == lots || fillCheck.wouldTrade(order, lots);
+        return 0 == lots || fillCheck.wouldTrade(order, lots, roomMinor);
     }
 
     private void match(final Order order)
     {
-        OpenOrders.lookUpAllowance(allowance, order);
+        order.lookUpAllowance(allowance, roomMinor);
         isHindered = massCancels.mayBar();
         barredCount = 0;
         final int leftLots = order.instrument.book().match(order.side(), order.worstTicks(), order.leavesQty(), this);
@@ -204,7 +212,7 @@ final class Matcher implements MatchListener
             throw new InvariantViolation("order " + order.orderId + ": the match left " + leftLots +
                 " lots, the order has " + order.leavesQty());
         }
-        // The remainder could trade at its limit later, so it must fit the day's limits beside what has traded.
+        // The remainder could trade at its limit later, so it must fit the limits beside what has traded.
         if (CancelReason.NONE == stopReason && !allowance.hasRoomFor(order.boundMinor))
         {
             stopReason = CancelReason.DAY_LIMIT;
@@ -296,7 +304,7 @@ final class Matcher implements MatchListener
         return MatchListener.TAKEN_OUT;
     }
 
-    // The lots that the aggressor's cash and its limits for the day allow.
+    // The lots that the aggressor's cash and its limits allow.
     private int affordableLots(final long priceTicks, final int wantedLots)
     {
         int lots = wantedLots;
@@ -331,7 +339,9 @@ final class Matcher implements MatchListener
         }
         else
         {
-            allowance.spend(priceTicks * instrument.tickLotMinor() * lots);
+            final long worthMinor = priceTicks * instrument.tickLotMinor() * lots;
+            allowance.spend(worthMinor);
+            tradedMinor = Exposures.sum(tradedMinor, worthMinor);
             trades.onContinuous(aggressor, resting, priceTicks, lots);
         }
         if (0 == resting.leavesQty())
@@ -370,7 +380,8 @@ final class Matcher implements MatchListener
             {
                 return;
             }
-            openOrders.trigger(triggered.take(slot));
+            roomMinor = triggered.take(slot).stopRoomMinor();
+            openOrders.trigger(triggered);
             trade(triggered);
         }
         pauseTrading();

@@ -42,12 +42,13 @@ final class MeansChecks
         final int lots = form.tradableLots();
         // An order with two limits, of which one cancels the other, must be covered at the higher one.
         final long heldTicks = Math.max(candidate.priceTicks, form.stopLimitTicks);
-        final long worthMinor = OpenOrders.notionalMinor(instrument, heldTicks, lots);
+        final long worthMinor = OpenOrders.notionalMinor(instrument, Math.max(heldTicks, form.countedStopTicks), lots);
         if (worthMinor < 0 || !candidate.rows.hasRoomFor(worthMinor))
         {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        final RejectReason ofLimits = checkLimits(candidate, form.side, lots, worthMinor, lots, worthMinor);
+        final long wholeMinor = Math.max(worthMinor, worthAtOnceMinor(candidate, lots));
+        final RejectReason ofLimits = checkLimits(candidate, form.side, lots, wholeMinor, lots, worthMinor);
         if (NONE != ofLimits)
         {
             return ofLimits;
@@ -67,6 +68,27 @@ final class MeansChecks
         return checkExit(candidate, 0, lots, worthMinor);
     }
 
+    // A sell may get more than its limit, and a market order has none. So the cap counts them at the best price.
+    private long worthAtOnceMinor(final Candidate candidate, final int lots)
+    {
+        final OrderForm form = candidate.form;
+        final boolean isLimitBuy = Side.BUY == form.side && 0 != candidate.priceTicks;
+        final boolean waits = !form.isPlain && (form.isStop() || form.isForAuction());
+        if (isLimitBuy || waits || !venue.behaviour().has(Feature.ORDER_CAPS))
+        {
+            return 0;
+        }
+        final long worthMinor = worthAtBestPriceMinor(candidate, form.side, lots);
+
+        return 0 == form.amountMinor ? worthMinor : Math.min(worthMinor, form.amountMinor);
+    }
+
+    private static long worthAtBestPriceMinor(final Candidate candidate, final Side side, final int lots)
+    {
+        // An order in the book has that price, so one lot of it fits a long.
+        return PreTradeRisk.product(candidate.bestTicksAtOnce(side) * candidate.instrument.tickLotMinor(), lots);
+    }
+
     /** What the order binds already is counted already, so only what the replace adds has to fit. */
     RejectReason checkReplace(final Candidate candidate)
     {
@@ -79,21 +101,31 @@ final class MeansChecks
         final long heldTicks = order.heldTicks(candidate.priceTicks);
         final long worthMinor = OpenOrders.notionalMinor(instrument, heldTicks, lots);
         final boolean countsStop = !form.isPlain && venue.orders().countsStop(order.slot);
-        final long countedTicks = countsStop ? Math.max(heldTicks, form.stopTicks) : heldTicks;
+        final long countedTicks = countsStop ? Math.max(heldTicks, countedStopTicks(form)) : heldTicks;
         final long addedMinor = countedTicks * instrument.tickLotMinor() * openLots - order.boundMinor;
         final boolean overflowsAtStop = countsStop && OpenOrders.notionalMinor(instrument, countedTicks, lots) < 0;
         if (worthMinor < 0 || overflowsAtStop || !candidate.rows.hasRoomFor(addedMinor))
         {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        // No limit forbids less, and an order that keeps its place keeps its bound on fees.
-        final RejectReason ofLimits = candidate.isReduction ? NONE :
-            checkLimits(candidate, order.side(), lots, worthMinor, addedLots, addedMinor);
-        if (NONE != ofLimits)
+        // No limit forbids less, and an order that only shrinks keeps its bound on fees.
+        candidate.lowersRisk = addedLots <= 0 && addedMinor <= 0 && lowersRisk(candidate, addedLots, addedMinor);
+        final boolean shrinks = candidate.isReduction || candidate.lowersRisk;
+        if (shrinks)
         {
-            return ofLimits;
+            candidate.isWithinDayNotional = true;
         }
-        candidate.feeRate = candidate.isReduction ? order.feeRate : highestFeeRate(candidate);
+        else
+        {
+            final long wholeMinor = Math.max(worthMinor, wholeAfterReplaceMinor(candidate, countedTicks, openLots));
+            final RejectReason ofLimits = checkLimits(candidate, order.side(), lots, wholeMinor, addedLots, addedMinor);
+            if (NONE != ofLimits)
+            {
+                return ofLimits;
+            }
+        }
+
+        candidate.feeRate = shrinks ? order.feeRate : highestFeeRate(candidate);
         final boolean isPaidFor = !order.isBuy() ? hasShares(candidate, Math.max(0, addedLots)) : hasCash(
             candidate, OpenOrders.neededMinor(instrument, heldTicks, openLots, candidate.feeRate) - order.heldMinor);
         if (!isPaidFor)
@@ -101,6 +133,41 @@ final class MeansChecks
             return RejectReason.INSUFFICIENT_BALANCE;
         }
         return form.isPlain ? NONE : checkExitAfterReplace(candidate, addedLots, addedMinor);
+    }
+
+    private static long countedStopTicks(final OrderForm form)
+    {
+        return form.countsStop() ? form.countedStopTicks : form.stopTicks;
+    }
+
+    // Of a replace that adds nothing: whether it takes something away, and brings the order no nearer to trading.
+    private boolean lowersRisk(final Candidate candidate, final int addedLots, final long addedMinor)
+    {
+        final Order order = candidate.replaced;
+        final long priceRise = candidate.priceTicks - order.priceTicks;
+        final boolean isNearer = order.isBuy() ? priceRise > 0 : priceRise < 0;
+        if (isNearer || 0 == addedLots && 0 == addedMinor || !venue.behaviour().has(Feature.FREE_REDUCTIONS))
+        {
+            return false;
+        }
+        final long stopRise = order.isPlain ? 0 : candidate.form.stopTicks - venue.orders().stopTicks(order.slot);
+
+        return OrderFlags.awaitsRise(order.flags) ? stopRise >= 0 : stopRise <= 0;
+    }
+
+    // For the cap: what has traded, and what the rest may trade for.
+    private long wholeAfterReplaceMinor(final Candidate candidate, final long countedTicks, final int openLots)
+    {
+        if (!venue.behaviour().has(Feature.ORDER_CAPS))
+        {
+            return 0;
+        }
+        final Order order = candidate.replaced;
+        final long countedMinor = countedTicks * candidate.instrument.tickLotMinor() * openLots;
+        final boolean maySellAtOnce = !order.isBuy() && Orders.PLACE_BOOK == order.place();
+        final long atOnceMinor = maySellAtOnce ? worthAtBestPriceMinor(candidate, Side.SELL, openLots) : 0;
+
+        return Exposures.sum(order.tradedMinor(), Math.max(countedMinor, atOnceMinor));
     }
 
     private RejectReason checkExitAfterReplace(final Candidate candidate, final int addedLots, final long addedMinor)
@@ -167,13 +234,18 @@ final class MeansChecks
         {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        final long exitMinor = candidate.instrument.notionalMinor(exitReserve.limitTicks, lots);
-        final RejectReason ofLimits = risk.checkLimitsWithExit(rows, lots, exitMinor, addedLots, bothMinor);
-        if (NONE != ofLimits)
+        if (!candidate.lowersRisk)
         {
-            return ofLimits;
+            final long exitTicks =
+                venue.behaviour().has(Feature.STOP_ROOM) ? exitReserve.countedTicks : exitReserve.limitTicks;
+            final long exitMinor = candidate.instrument.notionalMinor(exitTicks, lots);
+            final RejectReason ofLimits = risk.checkLimitsWithExit(rows, lots, exitMinor, addedLots, bothMinor);
+            if (NONE != ofLimits)
+            {
+                return ofLimits;
+            }
+            candidate.isWithinDayNotional = risk.isWithinDayNotional();
         }
-        candidate.isWithinDayNotional = risk.isWithinDayNotional();
         return moreCashMinor <= ledger.available(rows.quote) ? NONE : RejectReason.INSUFFICIENT_BALANCE;
     }
 

@@ -62,6 +62,7 @@ final class NewOrders
     {
         orders.instruct(slot, venue.timeNs(), form.stopTicks, form.trail(), form.stopLimitTicks, form.expireTimeNs,
             form.isIceberg() ? (int)form.displayLots : 0, (int)form.minLots);
+        orders.countedStopTicks(slot, form.countedStopTicks);
         orders.parties(slot, form.parties.first, form.parties.second);
         if (form.isOfBracket())
         {

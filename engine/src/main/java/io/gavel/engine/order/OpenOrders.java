@@ -12,8 +12,8 @@ import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.market.Indicatives;
 import io.gavel.engine.participant.Connection;
-import io.gavel.engine.risk.DayAllowance;
 import io.gavel.engine.risk.Exposures;
+import io.gavel.engine.risk.OrderRows;
 import io.gavel.schema.*;
 
 import static io.gavel.engine.order.OrderFlags.ICEBERG;
@@ -68,13 +68,6 @@ public final class OpenOrders
         expiry = new ExpiryQueue(orders);
         exitReserve = new ExitReserve(venue);
         taken = new Order(venue);
-    }
-
-    /** Looks up what an order may still trade within the limits of the day. */
-    static void lookUpAllowance(final DayAllowance allowance, final Order order)
-    {
-        allowance.begin(order.accountId, order.accountExposure, order.participantId(), order.participantExposure,
-            order.instrumentId(), order.boundMinor);
     }
 
     /** What the book shows of an order: 0 where it waits outside of it. */
@@ -167,6 +160,32 @@ public final class OpenOrders
         put(order, order.place(), order.leavesQty() - hiddenLots);
     }
 
+    /**
+     * Has the stops that were accepted under older rules count against limits too, so that they have their room. One
+     * whose worth can't be added up stays without.
+     */
+    public void countWaitingStops()
+    {
+        final OrderRows rows = new OrderRows(venue);
+        for (int slot = 0; slot < pool.slotCount(); slot++)
+        {
+            final boolean isListed = venue.isOpen(slot) && orders.isListed(slot);
+            if (isListed && orders.isStop(slot) && !orders.isTriggered(slot) && !orders.countsStop(slot))
+            {
+                final Order stop = taken.take(slot);
+                final long worthMinor = notionalMinor(stop.instrument, orders.stopTicks(slot), stop.orderQty);
+                stop.rows(rows);
+                if (worthMinor >= 0 && rows.hasRoomFor(worthMinor))
+                {
+                    orders.countedStopTicks(slot, orders.stopTicks(slot));
+                    orders.flags(slot, orders.allFlags(slot) | OrderFlags.COUNTS_STOP);
+                    stop.readAgain();
+                    hold(stop);
+                }
+            }
+        }
+    }
+
     /** Takes an order out of where it is; it stays among the open ones, and what it binds stays bound. */
     void unlink(final Order order)
     {
@@ -196,7 +215,8 @@ public final class OpenOrders
     /** An order is open for fewer lots, and keeps its place: what it hides goes first. Emits OrderReduced. */
     void reduce(final Order order)
     {
-        final int less = pool.leavesLots(order.slot) - order.leavesQty();
+        // A watched stop waits in no book.
+        final int less = pool.isInBook(order.slot) ? pool.leavesLots(order.slot) - order.leavesQty() : 0;
         if (less > 0)
         {
             book(order).reduce(order.slot, less);
@@ -248,6 +268,7 @@ public final class OpenOrders
     void trigger(final Order order)
     {
         final int shown = shownLots(order);
+        final long tradedMinor = order.tradedMinor();
         if (OrderFlags.isOneCancelsOther(order.flags))
         {
             unlink(order);
@@ -255,6 +276,7 @@ public final class OpenOrders
         }
         orders.trigger(order.slot);
         order.readAgain();
+        order.noteTraded(tradedMinor);
         // What is held for it is enough: one that had two limits was held at the higher.
         hold(order);
         final Connection owner = owner(order);

@@ -7,9 +7,12 @@ import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.risk.Allowance;
+import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.schema.OrdStatus;
 import io.gavel.schema.Side;
+import io.gavel.venue.Feature;
 
 /**
  * An order that a command works on. Its record is read once into fields, because each later look at a field costs one
@@ -152,10 +155,58 @@ public final class Order
     private void noteBoundByRareTerms(final int lots)
     {
         final long ticks = heldTicks(priceTicks);
-        final long countedTicks = OrderFlags.countsStop(flags) ? Math.max(ticks, orders.stopTicks(slot)) : ticks;
+        final long countedTicks = OrderFlags.countsStop(flags) ? Math.max(ticks, orders.countedStopTicks(slot)) : ticks;
         boundLots = lots - OrderFlags.spareLots(flags);
         boundMinor = countedTicks * instrument.tickLotMinor() * boundLots;
         heldMinor = OpenOrders.heldMinor(isBuy(), instrument, ticks, boundLots, feeRate);
+    }
+
+    /** The worth that it may trade whatever the limits are by now: what a stop counts for, and else 0. */
+    long stopRoomMinor()
+    {
+        return is(OrderFlags.COUNTS_STOP) ? boundMinor : 0;
+    }
+
+    void lookUpDayLimits(final Allowance allowance)
+    {
+        allowance.begin(accountId, accountExposure, participantId(), participantExposure, instrumentId(), boundMinor);
+    }
+
+    /**
+     * Looks up what it may trade as an aggressor.
+     *
+     * @param roomMinor what no limit takes from it.
+     */
+    void lookUpAllowance(final Allowance allowance, final long roomMinor)
+    {
+        lookUpDayLimits(allowance);
+        // A plain order has just been checked against its cap, at the best price that it can get.
+        if (!isPlain)
+        {
+            allowance.keep(roomMinor);
+            allowance.cap(accountId, participantId(), instrumentId(), tradedMinor(), Math.max(roomMinor, boundMinor));
+        }
+    }
+
+    /** What its trades count for against its cap. A buy that got better prices than its limit counts at that limit. */
+    long tradedMinor()
+    {
+        return 0 == cumQty ? 0 : Exposures.sum(orders.surplusMinor(slot), tradedAtLimitMinor());
+    }
+
+    /** Keeps {@link #tradedMinor} true, after trades at other prices than its limit, or a change of that limit. */
+    void noteTraded(final long minor)
+    {
+        if (venue.behaviour().has(Feature.ORDER_CAPS))
+        {
+            orders.surplusMinor(slot, Math.max(0, minor - tradedAtLimitMinor()));
+            flags = orders.allFlags(slot);
+        }
+    }
+
+    private long tradedAtLimitMinor()
+    {
+        return priceTicks * instrument.tickLotMinor() * cumQty;
     }
 
     /** Sets its limit, what is ordered in all, and the most that it may be charged. */

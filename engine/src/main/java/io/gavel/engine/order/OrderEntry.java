@@ -81,7 +81,7 @@ public final class OrderEntry
         }
 
         // After this point the order must be accepted.
-        idUse.use(owner);
+        idUse.use(owner, candidate.instrument);
         if (0 != form.reusedOrderId)
         {
             // It takes the client order id of an ended order, which it may do only once.

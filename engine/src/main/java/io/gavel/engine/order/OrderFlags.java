@@ -18,12 +18,14 @@ final class OrderFlags
     static final int PEAK_GONE = 1 << 20;
     static final int OF_BRACKET = 1 << 21;
     static final int RESERVES_EXIT = 1 << 23;
-    /** Of a reserved exit: until it is triggered, its stop price counts against the day's limits. */
+    /** Until it is triggered, its stop price counts against limits. Under older rules only a bracket's exit has it. */
     static final int COUNTS_STOP = 1 << 24;
     /** Its last lot stands for what the book lacks for its amount. That lot can't trade, and binds nothing. */
     static final int SPARE_LOT = 1 << 25;
     /** No snapshot has this one. Without it all rare terms are 0, whatever their memory has. */
     static final int HAS_RARE_TERMS = 1 << 30;
+    /** Nor this one. Without it the order's surplus is 0. */
+    static final int HAS_SURPLUS = 1 << 29;
 
     private static final int TIF_SHIFT = 1;
     private static final int TYPE_SHIFT = 5;
@@ -70,7 +72,8 @@ final class OrderFlags
         return form.isPlain ? flags | LIMIT :
             instructed(flags, form) | form.ordType.value() << TYPE_SHIFT | (form.isIfTouched ? IF_TOUCHED : 0) |
             (form.isIceberg() ? ICEBERG : 0) | (form.isWatched() ? WATCHED : 0) |
-            (form.isReservedExit ? COUNTS_STOP : 0) | (form.hasSpareLot ? SPARE_LOT : 0);
+            (form.isReservedExit || form.countsStop() ? COUNTS_STOP : 0) |
+            (form.hasSpareLot ? SPARE_LOT : 0);
     }
 
     static int spareLots(final int flags)

@@ -2,6 +2,7 @@ package io.gavel.engine.order;
 
 import io.gavel.engine.Behaviour;
 import io.gavel.engine.Limits;
+import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.session.InboundMessage;
@@ -42,6 +43,8 @@ public final class OrderForm
     long priceTicks;
     long lots;
     long stopTicks;
+    /** The price at which a stop counts against limits, which the checks fill in; else 0. */
+    long countedStopTicks;
     long displayLots;
     long minLots;
     long expireTimeNs;
@@ -155,6 +158,7 @@ public final class OrderForm
         trailBps = Integer.MIN_VALUE == terms.trailBps() ? 0 : terms.trailBps();
         stopLimitTicks = orZero(terms.stopLimitTicks());
         hasSpareLot = false;
+        countedStopTicks = 0;
         takeProfitTicks = 0;
         stopLossTicks = 0;
         stopLossLimitTicks = 0;
@@ -366,7 +370,7 @@ public final class OrderForm
     }
 
     /** Takes what an open order would have after a replace, and gives the first check that fails, else NONE. */
-    RejectReason amend(final InboundMessage command, final Orders orders, final Order order, final long nowNs)
+    RejectReason amend(final InboundMessage command, final Venue venue, final Order order)
     {
         priceTicks = command.field(OrderCancelReplaceRequestDecoder.priceTicksEncodingOffset());
         lots = command.field(OrderCancelReplaceRequestDecoder.orderQtyLotsEncodingOffset());
@@ -377,7 +381,9 @@ public final class OrderForm
         }
         isPlain = false;
         hasSpareLot = false;
-        return amend(command.decode(replace), orders, order.slot, nowNs);
+        countedStopTicks = 0;
+
+        return amend(command.decode(replace), venue, order.slot);
     }
 
     // A replace stays plain if it also names its order's instrument.
@@ -393,9 +399,9 @@ public final class OrderForm
         return command.hasFieldsFrom(PLAIN_REPLACE_LENGTH, namedReplace.byteArray());
     }
 
-    private RejectReason amend(
-        final OrderCancelReplaceRequestDecoder command, final Orders orders, final int slot, final long nowNs)
+    private RejectReason amend(final OrderCancelReplaceRequestDecoder command, final Venue venue, final int slot)
     {
+        final Orders orders = venue.orders();
         final boolean isMarket = orders.isMarket(slot);
         final boolean isOneCancelsOther = orders.isOneCancelsOther(slot);
         final boolean isWaitingStop = Orders.PLACE_STOPS == orders.place(slot) || isOneCancelsOther;
@@ -426,8 +432,9 @@ public final class OrderForm
             RejectReason.INVALID_STOP_PRICE);
         require(0 == newDisplayLots || orders.isIceberg(slot) && newDisplayLots > 0 && newDisplayLots <= lots,
             RejectReason.INVALID_DISPLAY_QTY);
-        require(!isWaitingStop || orders.minQty(slot) <= lots, RejectReason.INVALID_MIN_QTY);
-        require(0 == newExpireTimeNs || TimeInForce.GTD == orders.timeInForce(slot) && newExpireTimeNs > nowNs,
+        require(!isWaitingStop || orders.minQty(slot) <= lots || venue.behaviour().has(Feature.FREE_REDUCTIONS),
+            RejectReason.INVALID_MIN_QTY);
+        require(0 == newExpireTimeNs || TimeInForce.GTD == orders.timeInForce(slot) && newExpireTimeNs > venue.timeNs(),
             RejectReason.INVALID_EXPIRE_TIME);
         require(isPeaks(lots - orders.cumQty(slot), displayLots), RejectReason.INVALID_DISPLAY_QTY);
         keepInstructions(orders, slot);
@@ -483,13 +490,7 @@ public final class OrderForm
         }
     }
 
-    /** Whether the amended terms only lower the open quantity of an order, which keeps its place then. */
-    boolean isReductionOf(final Orders orders, final Order order)
-    {
-        return lowersOnlyQuantity(orders, order) && (isPlain || Orders.PLACE_STOPS != order.place());
-    }
-
-    /** The same, but also for a waiting stop, which loses its place by any replace. */
+    /** Whether the amended terms only lower the open quantity of an order. */
     boolean lowersOnlyQuantity(final Orders orders, final Order order)
     {
         return priceTicks == order.priceTicks && lots < order.orderQty &&
@@ -598,6 +599,11 @@ public final class OrderForm
     boolean isOfBracket()
     {
         return 0 != (takeProfitTicks | stopLossTicks | stopLossLimitTicks | parentOrderId);
+    }
+
+    boolean countsStop()
+    {
+        return 0 != countedStopTicks;
     }
 
     boolean isWatched()

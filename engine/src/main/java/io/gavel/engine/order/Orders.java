@@ -14,6 +14,7 @@ import io.gavel.schema.*;
 import java.util.Arrays;
 
 import static io.gavel.engine.order.OrderFlags.HAS_RARE_TERMS;
+import static io.gavel.engine.order.OrderFlags.HAS_SURPLUS;
 import static io.gavel.engine.order.OrderFlags.ICEBERG;
 import static io.gavel.engine.order.OrderFlags.LISTED;
 import static io.gavel.engine.order.OrderFlags.OF_BRACKET;
@@ -84,12 +85,14 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
     private static final int EXPIRE_TIME = 3;
     private static final int FIRST_OF_PARTIES = 4;
     private static final int SECOND_OF_PARTIES = 5;
-    private static final int RARE_FIELDS = 8;
+    private static final int COUNTED_STOP = 6;
+    private static final int TURN_SEQ = 7;
+    private static final int RARE_FIELDS = 10;
     // Their last two longs, in ints.
-    private static final int DISPLAY_QTY = 12;
-    private static final int MIN_QTY = 13;
-    private static final int HEAP_POSITION = 14;
-    private static final int WATCH_POSITION = 15;
+    private static final int DISPLAY_QTY = 16;
+    private static final int MIN_QTY = 17;
+    private static final int HEAP_POSITION = 18;
+    private static final int WATCH_POSITION = 19;
 
     // Fields of a bracket, in longs.
     private static final int PARENT = 0;
@@ -114,6 +117,8 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
     private long[][] brackets = new long[1][];
     // By chunk: null where none of its orders had a rare term.
     private long[][] rareTerms = new long[1][];
+    // By chunk: null where none of its orders had a surplus. They are apart from the rare terms, so orders stay plain.
+    private long[][] surpluses = new long[1][];
     // Each has the first slot of its chain, and above it a bit for each id that is or was in the chain; 0 where empty.
     private int[] buckets = new int[1 << 10];
     private int openCount;
@@ -137,7 +142,7 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         final int[] record = obtainChunk(slot);
         final int at = at(slot);
         putLong(record, at + ENTRY_SEQ, entrySeq);
-        record[at + FLAGS] = flags & ~(LISTED | HAS_RARE_TERMS);
+        record[at + FLAGS] = flags & ~(LISTED | HAS_RARE_TERMS | HAS_SURPLUS);
         record[at + CUM_QTY] = 0;
         record[at + CONNECTION] = connection;
         putLong(record, at + IDS_AND_FEE, instrumentAndOwner(instrumentId, participantIds.index(participantId)));
@@ -213,6 +218,7 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         copy.longIds = copier.copy(longIds, copy.longIds);
         copy.brackets = copier.copy(brackets, copy.brackets);
         copy.rareTerms = copier.copy(rareTerms, copy.rareTerms);
+        copy.surpluses = copier.copy(surpluses, copy.surpluses);
     }
 
     private void addChunk(final int chunk)
@@ -223,6 +229,7 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
             longIds = Arrays.copyOf(longIds, chunks.length);
             brackets = Arrays.copyOf(brackets, chunks.length);
             rareTerms = Arrays.copyOf(rareTerms, chunks.length);
+            surpluses = Arrays.copyOf(surpluses, chunks.length);
         }
         chunks[chunk] = new int[RECORD_FIELDS << CHUNK_BITS];
     }
@@ -644,6 +651,59 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         putRare(slot, STOP_PRICE, ticks);
     }
 
+    /**
+     * The price at which a stop counts against limits. It is fixed when the stop is accepted, so it does not trail.
+     */
+    long countedStopTicks(final int slot)
+    {
+        return 0 != countedStopTicksIfSet(slot) ? countedStopTicksIfSet(slot) : stopTicks(slot);
+    }
+
+    /** 0 for a bracket's exit, which counts at its stop price. */
+    public long countedStopTicksIfSet(final int slot)
+    {
+        return getRare(slot, COUNTED_STOP);
+    }
+
+    public void countedStopTicks(final int slot, final long ticks)
+    {
+        putRare(slot, COUNTED_STOP, ticks);
+    }
+
+    /** The event that gives a stop its turn among those that one trade reaches: its entry, or a later replace. */
+    long turnSeq(final int slot)
+    {
+        return Math.max(entrySeq(slot), turnSeqIfSet(slot));
+    }
+
+    /** 0 unless a replace has taken its turn. */
+    public long turnSeqIfSet(final int slot)
+    {
+        return getRare(slot, TURN_SEQ);
+    }
+
+    public void turnSeq(final int slot, final long eventSeq)
+    {
+        putRare(slot, TURN_SEQ, eventSeq);
+    }
+
+    /** What its trades were worth beyond their lots at its present limit, as those of a sell at better prices. */
+    public long surplusMinor(final int slot)
+    {
+        return 0 == (allFlags(slot) & HAS_SURPLUS) ? 0 : surpluses[slot >> CHUNK_BITS][slot & CHUNK_MASK];
+    }
+
+    public void surplusMinor(final int slot, final long minor)
+    {
+        if (minor != surplusMinor(slot))
+        {
+            final int chunk = slot >> CHUNK_BITS;
+            surpluses[chunk] = null == surpluses[chunk] ? new long[1 << CHUNK_BITS] : surpluses[chunk];
+            surpluses[chunk][slot & CHUNK_MASK] = minor;
+            flags(slot, allFlags(slot) | HAS_SURPLUS);
+        }
+    }
+
     /** The distance at which its stop price follows the last trade: above 0 ticks, below 0 basis points. */
     @Override
     public long trail(final int slot)
@@ -680,6 +740,11 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         putRareInt(slot, DISPLAY_QTY, lots);
     }
 
+    void minQty(final int slot, final int lots)
+    {
+        putRareInt(slot, MIN_QTY, lots);
+    }
+
     public int minQty(final int slot)
     {
         return getRareInt(slot, MIN_QTY);
@@ -712,10 +777,10 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
     /** Type, side and the like, as a snapshot has them; the methods below say what is in them. */
     public int flags(final int slot)
     {
-        return allFlags(slot) & ~HAS_RARE_TERMS;
+        return allFlags(slot) & ~(HAS_RARE_TERMS | HAS_SURPLUS);
     }
 
-    /** The same with the flag that no snapshot has. */
+    /** The same with the flags that no snapshot has. */
     int allFlags(final int slot)
     {
         return get(slot, FLAGS);
@@ -874,7 +939,7 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         return 0 != (flags(slot) & OrderFlags.RESERVES_EXIT);
     }
 
-    /** Whether it is an exit whose stop price counts against the day's limits. */
+    /** Whether it is a waiting stop whose stop price counts against limits. */
     public boolean countsStop(final int slot)
     {
         return OrderFlags.countsStop(flags(slot));

@@ -14,12 +14,13 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.OrderCancelReplaceRequestDecoder;
 import io.gavel.schema.RejectReason;
+import io.gavel.venue.Feature;
 
 import static io.gavel.schema.RejectReason.NONE;
 
 /**
  * Executes the command that gives an open order other terms. If it only lowers the open quantity, the order keeps its
- * place in the queue, unless it is a waiting stop. After any other change the order is entered anew, and may trade.
+ * place in the queue. After any other change the order is entered anew, and may trade.
  */
 public final class Replaces
 {
@@ -79,8 +80,8 @@ public final class Replaces
         command.readClOrdId(newIdOffset, owner.hashSalt(), newClOrdId);
         final boolean isFound = finder.find(owner, orderId(command), origClOrdId, priceTicks(command));
 
-        RejectReason reason =
-            takeRateTokens(owner, isFound) ? check(command, owner, connection, isFound) : RejectReason.RATE_EXCEEDED;
+        RejectReason reason = takeRateTokens(owner, isFound) ?
+            check(command, owner, connection, isFound) : checkBeyondRate(command, owner, connection, isFound);
         if (NONE != reason || command.isNumberedTry() && mayNeedMore())
         {
             reason = otherClusters.review(reason, command, connection, needs);
@@ -116,6 +117,16 @@ public final class Replaces
         return !isFound || venue.accountLimits().acquire(order.accountId, venue.timeNs());
     }
 
+    // Like a cancel, a replace that only lowers the quantity passes whatever the order rate.
+    private RejectReason checkBeyondRate(
+        final InboundMessage command, final Participant owner, final Connection connection, final boolean isFound)
+    {
+        final boolean passes = venue.behaviour().has(Feature.FREE_REDUCTIONS) &&
+            NONE == check(command, owner, connection, isFound) && !mayNeedMore();
+
+        return passes ? NONE : RejectReason.RATE_EXCEEDED;
+    }
+
     // The first check that fails gives the reason. None changes the venue. They are in one long method, so that the JIT
     // compiles it by itself: inlined together with the commit, they make a replace about 5 % slower.
     private RejectReason check(
@@ -137,7 +148,7 @@ public final class Replaces
         {
             return reason;
         }
-        reason = form.amend(command, orders, order, venue.timeNs());
+        reason = form.amend(command, venue, order);
         if (NONE != reason)
         {
             return reason;
@@ -151,10 +162,19 @@ public final class Replaces
             candidate.feeRate = order.feeRate;
             return NONE;
         }
-        candidate.isReduction = form.isReductionOf(orders, order);
-        order.rows(candidate.rows);
+        final boolean lowersOnlyQuantity = form.lowersOnlyQuantity(orders, order);
+        if (lowersOnlyQuantity && venue.behaviour().has(Feature.FREE_REDUCTIONS))
+        {
+            // So is this, as it cancels a part.
+            candidate.isReduction = true;
+            candidate.feeRate = order.feeRate;
+            return NONE;
+        }
 
-        final long parties = form.lowersOnlyQuantity(orders, order) ? PreTradeRisk.ANY_PARTIES : form.parties.second;
+        // Under older rules, a waiting stop is entered anew by any replace.
+        candidate.isReduction = lowersOnlyQuantity && Orders.PLACE_STOPS != order.place();
+        order.rows(candidate.rows);
+        final long parties = lowersOnlyQuantity ? PreTradeRisk.ANY_PARTIES : form.parties.second;
         reason = risk.checkStanding(order.accountId, owner, connection.participantId(), parties);
         if (NONE != reason)
         {
@@ -269,19 +289,42 @@ public final class Replaces
     {
         if (!newClOrdId.isEmpty())
         {
-            idUse.use(owner);
+            idUse.use(owner, order.instrument);
             orders.rename(order.slot, newClOrdId);
             order.clOrdIdWord = newClOrdId.word(0);
         }
         if (!form.isPlain)
         {
-            // This comes first, as a bracket's exit counts against the limits at its stop price.
-            orders.stopTicks(order.slot, form.stopTicks);
+            // This comes first, as a stop counts against the limits at its stop price.
+            writeStop(order.slot);
         }
+        final long tradedMinor = order.tradedMinor();
         openOrders.changeTerms(order, candidate.priceTicks, (int)form.lots, candidate.feeRate);
+        if (0 != tradedMinor)
+        {
+            order.noteTraded(tradedMinor);
+        }
         if (!form.isPlain)
         {
             writeRareTerms(order.slot);
+        }
+    }
+
+    private void writeStop(final int slot)
+    {
+        orders.stopTicks(slot, form.stopTicks);
+        if (form.countsStop())
+        {
+            orders.countedStopTicks(slot, form.countedStopTicks);
+        }
+        if (!orders.isStop(slot) || orders.isTriggered(slot))
+        {
+            return;
+        }
+        orders.minQty(slot, Math.min(orders.minQty(slot), (int)form.lots));
+        if (!candidate.isReduction && venue.behaviour().has(Feature.STOP_TURNS))
+        {
+            orders.turnSeq(slot, venue.eventSeq() + 1);
         }
     }
 

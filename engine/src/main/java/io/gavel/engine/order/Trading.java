@@ -8,7 +8,6 @@ import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.event.ReportEncoder;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.market.Indicatives;
-import io.gavel.engine.risk.DayAllowance;
 import io.gavel.schema.*;
 import java.util.Arrays;
 
@@ -28,9 +27,10 @@ public final class Trading
     private final MassCancels massCancels;
     private final Matcher matcher;
     private final Trades trades;
-    private final DayAllowance allowance;
     private final Order buy;
     private final Order sell;
+    private final AuctionLimits buyLimits;
+    private final AuctionLimits sellLimits;
     private final AuctionPrice price = new AuctionPrice();
     // The bids of the crossed part, best first.
     private long[] bidTicks = new long[64];
@@ -58,9 +58,10 @@ public final class Trading
         cancels = new Cancels(venue, reports, openOrders, massCancels);
         replaces = new Replaces(venue, reports, openOrders, matcher, fillCheck);
         exits = new BracketExits(venue, reports, openOrders, matcher, fillCheck);
-        allowance = new DayAllowance(venue);
         buy = new Order(venue);
         sell = new Order(venue);
+        buyLimits = new AuctionLimits(venue, buy);
+        sellLimits = new AuctionLimits(venue, sell);
     }
 
     /** Says who pauses instruments. */
@@ -185,18 +186,19 @@ public final class Trading
                 break;
             }
             final int wanted = (int)Math.min(left, Math.min(buy.take(bid).leavesQty(), sell.take(ask).leavesQty()));
-            final int buyable = allowed(buy, priceTicks, wanted);
-            final int lots = allowed(sell, priceTicks, buyable);
+            final int buyable = buyLimits.allowedLots(priceTicks, wanted);
+            final int lots = sellLimits.allowedLots(priceTicks, buyable);
             if (lots > 0)
             {
                 left -= lots;
                 trades.onAuction(buy, sell, priceTicks, lots);
-                endBeyondLimit(buy);
-                endBeyondLimit(sell);
+                final long worthMinor = priceTicks * instrument.tickLotMinor() * lots;
+                endBeyondLimit(buy, buyLimits, worthMinor);
+                endBeyondLimit(sell, sellLimits, worthMinor);
             }
             else
             {
-                // What is at the day's limit makes way for the next.
+                // What is at a limit makes way for the next.
                 openOrders.end(0 == buyable ? buy : sell, ExecType.CANCELED, CancelReason.DAY_LIMIT);
             }
         }
@@ -218,19 +220,12 @@ public final class Trading
         return Side.BUY == side ? buy : sell;
     }
 
-    private int allowed(final Order order, final long priceTicks, final int lots)
-    {
-        OpenOrders.lookUpAllowance(allowance, order);
-        return allowance.isLimited() ? allowance.lots(priceTicks * order.instrument.tickLotMinor(), lots) : lots;
-    }
-
-    // What is left of the order could trade at its limit: it must fit beside what has traded.
-    private void endBeyondLimit(final Order order)
+    private void endBeyondLimit(final Order order, final AuctionLimits limits, final long tradeMinor)
     {
         if (order.leavesQty() > 0)
         {
-            OpenOrders.lookUpAllowance(allowance, order);
-            if (!allowance.hasRoomFor(order.boundMinor))
+            limits.onTrade(tradeMinor);
+            if (!limits.hasRoomForRemainder())
             {
                 openOrders.end(order, ExecType.CANCELED, CancelReason.DAY_LIMIT);
             }

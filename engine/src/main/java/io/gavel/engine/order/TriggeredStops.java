@@ -10,7 +10,8 @@ import java.util.Arrays;
 
 /**
  * The queue of stop orders whose stop price was reached, and that have yet to trade. They come in the order of the
- * trades that reached them. Those of one trade come in the order of their entry. It is empty between two commands.
+ * trades that reached them. Those of one trade come in the order of their entry, or of the last replace that did more
+ * than lower their quantity. The queue is empty between two commands.
  */
 final class TriggeredStops
 {
@@ -39,7 +40,7 @@ final class TriggeredStops
             instrument.trading().watched().follow(priceTicks);
             addWatchedStops(instrument, priceTicks);
         }
-        sortByEntry(from);
+        sortByTurn(from);
     }
 
     /** Adds the stops that a price reached while the instrument was not in continuous trading. */
@@ -47,7 +48,7 @@ final class TriggeredStops
     {
         addFixedStops(instrument, priceTicks);
         addWatchedStops(instrument, priceTicks);
-        sortByEntry(0);
+        sortByTurn(0);
     }
 
     /** The slot of the next one that is still open and may trade, or {@link Orders#NIL}. */
@@ -110,7 +111,7 @@ final class TriggeredStops
     }
 
     // A heapsort of the queue's end. The JDK can't sort ints by a key without allocating.
-    private void sortByEntry(final int from)
+    private void sortByTurn(final int from)
     {
         final int count = tail - from;
         for (int start = count / 2 - 1; start >= 0; start--)
@@ -146,6 +147,6 @@ final class TriggeredStops
 
     private boolean isEarlier(final int slot, final int other)
     {
-        return orders.entrySeq(slot) < orders.entrySeq(other);
+        return orders.turnSeq(slot) < orders.turnSeq(other);
     }
 }

@@ -121,6 +121,17 @@ public final class DayIds
             null != shared.get(index) ? shared.get(index).in(blocksOrCopy) : frozen.fill(index, scratch);
     }
 
+    /** Takes all ids away from their owners, and gives them. */
+    EarlierIds setAside(final MovedIds moved, final long heldBytes)
+    {
+        final Int2ObjectHashMap<UsedIds> ofBusy = new Int2ObjectHashMap<>();
+        busy.forEach((owner) -> ofBusy.put(owner.index(), owner.busyIds));
+        final EarlierIds earlier = new EarlierIds(first, ofBusy, moved, heldBytes);
+        beginDay();
+
+        return earlier;
+    }
+
     void beginDay()
     {
         busy.forEach((owner) -> owner.busyIds = null);

@@ -17,17 +17,34 @@ public record MovedIds(IdBlocks blocks, IdTable table)
     private static final int[] READING_ORDER = {0, 1, 1};
     private static final int PARTS_PER_PARTICIPANT = 1 + 2 * READING_ORDER.length;
 
-    /** @param reusedOrderId the order with which the id counts together, or 0. */
-    public boolean contains(final int participantId, final ClOrdId id, final long reusedOrderId, final int shardCount)
+    MovedIds(final IdBlocks blocks)
     {
-        for (int shardId = 0; shardId < shardCount && !table.isEmpty(); shardId++)
+        this(blocks, new IdTable(blocks, 2));
+    }
+
+    /**
+     * Whether a move has brought an id, as a newer or an earlier one. A day may begin between two pages of a move, so
+     * the salt need not be in the same table.
+     *
+     * @param reusedOrderId the order with which the id counts together, or 0.
+     */
+    public static boolean contains(
+        final Participants all, final int participantId, final ClOrdId id, final long reusedOrderId,
+        final int shardCount)
+    {
+        final MovedIds newer = all.movedIds();
+        final MovedIds earlier = null == all.earlierIds() ? newer : all.earlierIds().moved();
+        final boolean hasAny = !newer.table.isEmpty() || !earlier.table.isEmpty();
+        for (int shardId = 0; hasAny && shardId < shardCount; shardId++)
         {
-            final long entry = table.find(saltKey(participantId, shardId));
+            final long saltKey = saltKey(participantId, shardId);
+            final MovedIds ofSalt = IdTable.NONE != newer.table.find(saltKey) ? newer : earlier;
+            final long entry = ofSalt.table.find(saltKey);
             if (IdTable.NONE != entry)
             {
-                final long salt = blocks.get(entry + 1);
+                final long salt = ofSalt.blocks.get(entry + 1);
                 final long key = 0 == reusedOrderId ? id.key(salt) : SaltedHash.mix(reusedOrderId, id.key(salt));
-                if (hasBit(IdSet.group(key, salt), key) || hasBit(IdSet.groups(key, salt), key >>> IdTable.LOW_BITS))
+                if (newer.hasKey(key, salt) || earlier != newer && earlier.hasKey(key, salt))
                 {
                     return true;
                 }
@@ -35,6 +52,11 @@ public record MovedIds(IdBlocks blocks, IdTable table)
         }
 
         return false;
+    }
+
+    private boolean hasKey(final long key, final long salt)
+    {
+        return hasBit(IdSet.group(key, salt), key) || hasBit(IdSet.groups(key, salt), key >>> IdTable.LOW_BITS);
     }
 
     private boolean hasBit(final long key, final long bit)
@@ -65,24 +87,39 @@ public record MovedIds(IdBlocks blocks, IdTable table)
     /** In how many parts this shard tells all ids that it knows. */
     public static int partCount(final Participants participants)
     {
+        return partCountOfOneAge(participants) * (null == participants.earlierIds() ? 1 : 2);
+    }
+
+    private static int partCountOfOneAge(final Participants participants)
+    {
         return 1 + participants.count() * PARTS_PER_PARTICIPANT;
     }
 
-    /** The moved ids come first, and then each participant's salt and tables. */
-    public Part part(final Participants participants, final int ownId, final int number)
+    /**
+     * The newer ids come before the earlier ones, as they may become those between two pages. Of each, the moved ids
+     * come first, and then each participant's salt and tables.
+     */
+    public static Part part(final Participants participants, final int ownId, final int number)
     {
-        if (0 == number)
+        final boolean isEarlier = number >= partCountOfOneAge(participants);
+        final EarlierIds earlier = participants.earlierIds();
+        final int numberInAge = number % partCountOfOneAge(participants);
+        if (0 == numberInAge)
         {
-            return partOf(table);
+            return partOf(isEarlier ? earlier.moved().table : participants.movedIds().table);
         }
-        final Participant owner = participants.at((number - 1) / PARTS_PER_PARTICIPANT);
-        final int place = (number - 1) % PARTS_PER_PARTICIPANT - 1;
-        if (place < 0 || 0 == owner.usedIdBytes())
+
+        final Participant owner = participants.at((numberInAge - 1) / PARTS_PER_PARTICIPANT);
+        final int place = (numberInAge - 1) % PARTS_PER_PARTICIPANT - 1;
+        final long bytes = isEarlier ? earlier.bytes(owner) : owner.usedIdBytes();
+        if (place < 0 || 0 == bytes)
         {
-            return new Part(Long.signum(owner.usedIdBytes()),
+            return new Part(Long.signum(bytes),
                 (only) -> new long[]{saltKey(owner.participantId(), ownId), owner.hashSalt()});
         }
-        final IdSet generation = owner.usedIds().generation(place / READING_ORDER.length);
+
+        final UsedIds ids = isEarlier ? earlier.reader().apply(owner.index()) : owner.usedIds();
+        final IdSet generation = ids.generation(place / READING_ORDER.length);
 
         return partOf(generation.table(READING_ORDER[place % READING_ORDER.length]));
     }

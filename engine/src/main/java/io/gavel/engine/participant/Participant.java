@@ -167,8 +167,15 @@ public final class Participant
         accountIds().addInt(accountId);
     }
 
-    /** Whether it has used a client order id today, from behaviour 5 on. */
+    /** Whether it has used a client order id on a day that is still under way, from behaviour 5 on. */
     public boolean hasUsedId(final long key)
+    {
+        final EarlierIds earlier = table.earlierIds();
+
+        return hasNewerId(key) || null != earlier && earlier.contains(this, key);
+    }
+
+    private boolean hasNewerId(final long key)
     {
         return null != busyIds ? busyIds.contains(key) :
             table.dayIds().first().contains(index, IdSet.cell(key, hashSalt));

@@ -51,9 +51,11 @@ public final class Participants
     private int count;
     private final ApiKeys apiKeys = new ApiKeys(ids);
     private final StaffLogons staff = new StaffLogons();
-    private final IdBlocks idBlocks = new IdBlocks();
-    private final DayIds dayIds = new DayIds(idBlocks);
-    private final MovedIds movedIds = new MovedIds(idBlocks, new IdTable(idBlocks, 2));
+    // The newer client order ids, which are all of them unless only some instruments have begun a new day.
+    private IdBlocks idBlocks = new IdBlocks();
+    private DayIds dayIds = new DayIds(idBlocks);
+    private MovedIds movedIds = new MovedIds(idBlocks);
+    private EarlierIds earlierIds;
     // Of the keys of all who were added so far, as they were then: it says nothing to who does not know each of them.
     private long saltChain;
 
@@ -242,9 +244,50 @@ public final class Participants
     /** Forgets all client order ids; also the memory of those of the older kind, where no more of them come. */
     public void beginDay(final boolean hasUsedIds)
     {
+        earlierIds = null;
+        emptyNewerIds();
+        forgetIdsOfOlderKind(hasUsedIds);
+    }
+
+    public void forgetNewerIds()
+    {
+        emptyNewerIds();
+        if (null == earlierIds)
+        {
+            forgetIdsOfOlderKind(true);
+        }
+    }
+
+    public void forgetEarlierIds()
+    {
+        earlierIds = null;
+        forgetIdsOfOlderKind(true);
+    }
+
+    /** Makes the newer ids the earlier ones, of which there must be none. They count for so many bytes from now on. */
+    public void setIdsAside(final long heldBytes)
+    {
+        earlierIds = dayIds.setAside(movedIds, heldBytes);
+        idBlocks = new IdBlocks();
+        dayIds = new DayIds(idBlocks);
+        movedIds = new MovedIds(idBlocks);
+    }
+
+    /** Null if there are none. */
+    public EarlierIds earlierIds()
+    {
+        return earlierIds;
+    }
+
+    private void emptyNewerIds()
+    {
         idBlocks.beginDay();
         movedIds.table().beginDay();
         dayIds.beginDay();
+    }
+
+    private void forgetIdsOfOlderKind(final boolean hasUsedIds)
+    {
         for (final Participant participant : active())
         {
             participant.clOrdIds().beginDay();

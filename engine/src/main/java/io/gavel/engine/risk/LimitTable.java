@@ -34,6 +34,7 @@ public final class LimitTable
     public static final long NONE = -1;
 
     // Where each type is among an owner's limits. The compiler folds these constants, but not an enum's field.
+    static final int MAX_ORDER_NOTIONAL = LimitType.MAX_ORDER_NOTIONAL.value();
     static final int MAX_DAY_LOTS = LimitType.MAX_DAY_LOTS.value();
     static final int MAX_DAY_NOTIONAL = LimitType.MAX_DAY_NOTIONAL.value();
     static final int MAX_OPEN_ORDERS = LimitType.MAX_OPEN_ORDERS.value();

@@ -17,6 +17,7 @@ import static io.gavel.engine.risk.Exposures.sum;
 import static io.gavel.engine.risk.LimitTable.MAX_DAY_LOTS;
 import static io.gavel.engine.risk.LimitTable.MAX_DAY_NOTIONAL;
 import static io.gavel.engine.risk.LimitTable.MAX_OPEN_ORDERS;
+import static io.gavel.engine.risk.LimitTable.MAX_ORDER_NOTIONAL;
 
 /**
  * Whether an order keeps within the limits of its account and its participant. What is open counts as if it had traded
@@ -30,7 +31,6 @@ public final class PreTradeRisk
     // Where a type is in the array of an owner's limits. The compiler folds a constant, but not an enum's field.
     private static final int RESTRICTED = LimitType.RESTRICTED.value();
     private static final int MAX_ORDER_LOTS = LimitType.MAX_ORDER_LOTS.value();
-    private static final int MAX_ORDER_NOTIONAL = LimitType.MAX_ORDER_NOTIONAL.value();
     private static final int MAX_POSITION_LOTS = LimitType.MAX_POSITION_LOTS.value();
 
     private final Venue venue;
@@ -113,7 +113,7 @@ public final class PreTradeRisk
      * Whether an order, or what a replace adds to it, keeps within the limits. A replace asks with what it adds, which
      * may be below 0, as the rest is counted already; the size of an order is checked against its whole.
      *
-     * @param wholeMinor worth of the order at its limit, 0 without one.
+     * @param wholeMinor worth of the whole order, as its cap counts it.
      * @return NONE, or the first limit that would be exceeded, the account's first.
      */
     public RejectReason checkLimits(
@@ -141,7 +141,7 @@ public final class PreTradeRisk
     /**
      * Whether a bracket's entry that keeps within the limits does so together with its exit.
      *
-     * @param exitMinor  worth of the exit at its limit, 0 without one.
+     * @param exitMinor  worth of the whole exit, as its cap counts it.
      * @param addedLots  by the entry; the exit adds as many.
      * @param addedMinor by both.
      */

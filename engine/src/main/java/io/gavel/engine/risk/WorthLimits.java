@@ -4,6 +4,7 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.schema.Scope;
 import io.gavel.schema.WorthType;
+import io.gavel.venue.Feature;
 import org.agrona.collections.IntArrayList;
 
 /**
@@ -169,7 +170,9 @@ public final class WorthLimits implements Exposures.Watcher
     // One of these rises whenever a day begins for any instrument.
     private long today()
     {
-        return venue.markets().nextRollNs() + venue.day() + venue.tradingDate();
+        final long dates = venue.behaviour().has(Feature.OWN_DAYS) ? venue.markets().sumOfDates() : venue.tradingDate();
+
+        return venue.markets().nextRollNs() + venue.day() + dates;
     }
 
     private void noteIfNear(final int ownerId, final WorthRow row)

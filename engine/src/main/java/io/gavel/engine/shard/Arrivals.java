@@ -108,6 +108,10 @@ public record Arrivals(CommandContext context, Venue venue)
         if (context.answer(0, hasRoom ? NONE : TOO_MANY) && isSameDay())
         {
             ids.entries().forEach((entry) -> venue.participants().movedIds().add(entry.key(), entry.bits()));
+            for (final Instrument arriving : venue.instruments().listedAnywhere(venue.shards().movingAssetId))
+            {
+                arriving.trading().hasNewerIds = true;
+            }
         }
     }
 

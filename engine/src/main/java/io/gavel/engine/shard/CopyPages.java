@@ -326,7 +326,7 @@ final class CopyPages
 
         return new Series(count, venue.behaviour().has(Feature.LONG_BACKLOGS) ? ID_SECTIONS_MAX : count, (number) ->
         {
-            final MovedIds.Part part = venue.participants().movedIds().part(venue.participants(), shards.ownId, number);
+            final MovedIds.Part part = MovedIds.part(venue.participants(), shards.ownId, number);
 
             return new Section(part.buckets(), (i) -> clOrdIds(part.entries().apply(i)));
         });

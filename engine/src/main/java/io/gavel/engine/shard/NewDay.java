@@ -41,7 +41,7 @@ public final class NewDay
     private long firstEventSeq = NONE;
     private long firstTrade = NONE;
 
-    private record Use(Participant owner, long key)
+    private record Use(Participant owner, long key, int instrumentId)
     {
     }
 
@@ -144,6 +144,7 @@ public final class NewDay
     {
         for (final Use each : uses)
         {
+            venue.instruments().get(each.instrumentId).trading().hasNewerIds = true;
             if (!each.owner.hasUsedId(each.key))
             {
                 each.owner.useId(each.key, 0);
@@ -189,7 +190,7 @@ public final class NewDay
         {
             final Participant owner = venue.participants().get(report.participantId());
             clOrdId.read(report.buffer(), report.limit(), owner.hashSalt());
-            uses.add(new Use(owner, clOrdId.key(owner.hashSalt())));
+            uses.add(new Use(owner, clOrdId.key(owner.hashSalt()), report.instrumentId()));
         }
         if (isOfNewDay())
         {

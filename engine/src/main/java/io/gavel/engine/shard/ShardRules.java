@@ -12,6 +12,7 @@ import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.OrderNeeds;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.ConnectionTimer;
+import io.gavel.engine.participant.MovedIds;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.session.InboundMessage;
@@ -82,7 +83,7 @@ public final class ShardRules implements OtherClusters
     public boolean hasUsedId(final Participant owner, final ClOrdId clOrdId, final long reusedOrderId)
     {
         return shards.isSharded() &&
-            venue.participants().movedIds().contains(owner.participantId(), clOrdId, reusedOrderId, shards.count());
+            MovedIds.contains(venue.participants(), owner.participantId(), clOrdId, reusedOrderId, shards.count());
     }
 
     @Override

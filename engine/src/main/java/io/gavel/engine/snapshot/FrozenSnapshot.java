@@ -21,7 +21,6 @@ public final class FrozenSnapshot
     private static final int CHUNK_BYTES = 128 * 1024;
 
     private final Venue venue;
-    private final LargeTables live;
     private final LargeTables copy = LargeTables.empty();
     private final ArrayCopier copier = new ArrayCopier();
     // For the records that are encoded at once, each behind its length. They too serve one snapshot after the other.
@@ -61,14 +60,13 @@ public final class FrozenSnapshot
     public FrozenSnapshot(final Venue venue)
     {
         this.venue = venue;
-        live = LargeTables.of(venue);
     }
 
     /** Between two snapshots: makes about so many bytes of the memory that the next one lacks, or one larger array. */
     public void reserve(final long bytes)
     {
         copier.beginReserve(bytes);
-        live.copyTo(copy, copier);
+        LargeTables.of(venue).copyTo(copy, copier);
     }
 
     /** Forgets the last state, copies the large tables, and gives the writer of their sections. */
@@ -78,7 +76,7 @@ public final class FrozenSnapshot
         chunksUsed = 0;
         newest = null;
         copier.beginCopy();
-        live.copyTo(copy, copier);
+        LargeTables.of(venue).copyTo(copy, copier);
         tables = new TableWriter(venue, copy);
         return tables;
     }

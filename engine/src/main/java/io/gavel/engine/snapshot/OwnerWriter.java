@@ -6,6 +6,7 @@ import io.gavel.engine.account.IdentityChecks;
 import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.participant.Access;
+import io.gavel.engine.participant.EarlierIds;
 import io.gavel.engine.participant.IdBlocks;
 import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.participant.Participant;
@@ -16,6 +17,7 @@ import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.row.PagedRows;
 import io.gavel.schema.Scope;
+import io.gavel.schema.SnapshotEarlierIdsEncoder;
 import io.gavel.schema.SnapshotFeesEncoder;
 import io.gavel.schema.SnapshotIdTableEncoder;
 import io.gavel.schema.SnapshotIdentityChecksEncoder;
@@ -44,6 +46,8 @@ final class OwnerWriter
     private final IntFunction<UsedIds> usedIds;
     private final PagedRows<Terms> terms;
     private final IdTable movedIds;
+    private final EarlierIds earlierIds;
+    private final long newerPeakBytes;
     private final PagedRows<RequestKeys> requestKeys;
     private final LimitTable.Frozen accountLimits;
     private final LimitTable.Frozen participantLimits;
@@ -58,6 +62,8 @@ final class OwnerWriter
         terms = venue.participants().freezeTerms();
         usedIds = venue.participants().dayIds().freeze(blocks);
         movedIds = venue.participants().movedIds().table().in(blocks);
+        earlierIds = venue.participants().earlierIds();
+        newerPeakBytes = venue.participants().idBlocks().peakBytes();
         requestKeys = venue.participants().freezeRequestKeys();
         accountLimits = venue.accountLimits().freezeAll();
         participantLimits = venue.participantLimits().freezeAll();
@@ -85,17 +91,29 @@ final class OwnerWriter
 
     void writeUsedIds()
     {
-        final SnapshotIdTableEncoder record = new SnapshotIdTableEncoder();
-        forEachIdTable((id, number, idCount, table) -> writer.send(writer.begin(record).idCount(idCount)
-            .participantId(id).cellCount(table.cellCount()).bucketCount(table.bucketCount()).table(number)));
-        forEachIdTable((id, number, idCount, table) -> writer.writeClOrdIds(id, table::forEachCell));
+        if (null != earlierIds)
+        {
+            writeIds(earlierIds.reader(), earlierIds.moved().table());
+            writer.send(writer.begin(new SnapshotEarlierIdsEncoder()).heldBytes(earlierIds.heldBytes())
+                .newerPeakBytes(newerPeakBytes));
+        }
+        writeIds(usedIds, movedIds);
     }
 
-    private void forEachIdTable(final IdTableVisitor visitor)
+    private void writeIds(final IntFunction<UsedIds> byOwner, final IdTable moved)
+    {
+        final SnapshotIdTableEncoder record = new SnapshotIdTableEncoder();
+        forEachIdTable(byOwner, moved, (id, number, idCount, table) -> writer.send(writer.begin(record)
+            .idCount(idCount).participantId(id).cellCount(table.cellCount()).bucketCount(table.bucketCount())
+            .table(number)));
+        forEachIdTable(byOwner, moved, (id, number, idCount, table) -> writer.writeClOrdIds(id, table::forEachCell));
+    }
+
+    private void forEachIdTable(final IntFunction<UsedIds> byOwner, final IdTable moved, final IdTableVisitor visitor)
     {
         for (final Participant participant : participants.all())
         {
-            final UsedIds ids = usedIds.apply(participant.index());
+            final UsedIds ids = byOwner.apply(participant.index());
             for (short number = 0; number < UsedIdsLoader.TABLES; number++)
             {
                 final IdTable table = ids.generation(number / 2).table(number % 2);
@@ -105,9 +123,9 @@ final class OwnerWriter
                 }
             }
         }
-        if (movedIds.bucketCount() > 0)
+        if (moved.bucketCount() > 0)
         {
-            visitor.onTable(0, UsedIdsLoader.MOVED, 0, movedIds);
+            visitor.onTable(0, UsedIdsLoader.MOVED, 0, moved);
         }
     }
 

@@ -8,6 +8,7 @@ import io.gavel.schema.SnapshotApiKeyDecoder;
 import io.gavel.schema.SnapshotCapacityDecoder;
 import io.gavel.schema.SnapshotClOrdIdsDecoder;
 import io.gavel.schema.SnapshotCopyDecoder;
+import io.gavel.schema.SnapshotEarlierIdsDecoder;
 import io.gavel.schema.SnapshotEndDecoder;
 import io.gavel.schema.SnapshotIdTableDecoder;
 import io.gavel.schema.SnapshotKeptItemDecoder;
@@ -52,14 +53,23 @@ public final class PublicHashes implements SnapshotOutput
         {
             add(buffer, offset, length);
         }
-        else if (SnapshotIdTableDecoder.TEMPLATE_ID != templateId &&
-            SnapshotClOrdIdsDecoder.TEMPLATE_ID != templateId &&
-            SnapshotCopyDecoder.TEMPLATE_ID != templateId && SnapshotKeptItemDecoder.TEMPLATE_ID != templateId)
+        else if (!isSecretAsAWhole(templateId))
         {
             copy.putBytes(0, buffer, offset, length);
             blankSecrets(templateId, length);
             add(copy, 0, length);
         }
+    }
+
+    private static boolean isSecretAsAWhole(final int templateId)
+    {
+        return switch (templateId)
+        {
+            case SnapshotIdTableDecoder.TEMPLATE_ID, SnapshotClOrdIdsDecoder.TEMPLATE_ID,
+                SnapshotEarlierIdsDecoder.TEMPLATE_ID, SnapshotCopyDecoder.TEMPLATE_ID,
+                SnapshotKeptItemDecoder.TEMPLATE_ID -> true;
+            default -> false;
+        };
     }
 
     private void add(final DirectBuffer buffer, final int offset, final int length)

@@ -37,6 +37,7 @@ import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.*;
+import io.gavel.schema.SnapshotEarlierIdsDecoder;
 import io.gavel.schema.SnapshotIdentityChecksDecoder;
 import io.gavel.schema.SnapshotNextIdDecoder;
 import io.gavel.venue.EventStream;
@@ -169,6 +170,7 @@ public final class SnapshotLoader
             case SnapshotParticipantDecoder.TEMPLATE_ID -> loadParticipant();
             case SnapshotClOrdIdsDecoder.TEMPLATE_ID -> loadClOrdIds();
             case SnapshotIdTableDecoder.TEMPLATE_ID -> usedIds.onTable(read(new SnapshotIdTableDecoder()));
+            case SnapshotEarlierIdsDecoder.TEMPLATE_ID -> usedIds.onEndOfEarlier(read(new SnapshotEarlierIdsDecoder()));
             case SnapshotCapacityDecoder.TEMPLATE_ID ->
                 venue.capacity().restore(read(new SnapshotCapacityDecoder()), venue);
             case SnapshotConnectionDecoder.TEMPLATE_ID -> loadConnection();
@@ -468,6 +470,9 @@ public final class SnapshotLoader
             row.entrySeq());
         orders.instruct(slot, row.entryTimeNs(), row.stopPriceTicks(), row.trail(), row.stopLimitTicks(),
             row.expireTimeNs(), row.displayQtyLots(), row.minQtyLots());
+        orders.surplusMinor(slot, Math.max(0, row.surplusMinor()));
+        orders.countedStopTicks(slot, Math.max(0, row.countedStopTicks()));
+        orders.turnSeq(slot, Math.max(0, row.turnSeq()));
         orderRows.find(row.accountId(), owner.participantId(), instrument);
         orderRows.obtain();
         orders.settleWith(slot, orderRows, row.feeRate());
@@ -541,6 +546,8 @@ public final class SnapshotLoader
             state.tradingDate = row.tradingDate();
             state.dayEndSeq = row.dayEndSeq();
             state.uncountedTrades = Math.max(0, row.uncountedTrades());
+            state.hasNewerIds = 1 == row.hasNewerIds();
+            state.hasEarlierIds = 1 == row.hasEarlierIds();
             state.isDayOver = 0 != row.dayOver();
             state.collar = new Collar(row.referenceTicks(), row.staticBandBps(), row.dynamicBandBps(), row.pauseNs());
             state.lastTicks = row.lastTicks();

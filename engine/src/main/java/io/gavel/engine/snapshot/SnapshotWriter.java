@@ -362,7 +362,8 @@ public final class SnapshotWriter extends RecordWriter
                 .groupId(trading.groupId).feeClass(trading.feeClass).tradingDate(trading.tradingDate)
                 .staticBandBps(collar.staticBandBps()).dynamicBandBps(collar.dynamicBandBps()).phase(trading.phase())
                 .halted(flag(trading.isHalted)).dayOver(flag(trading.isDayOver))
-                .indicativeSide(trading.indicative.surplusSide()).uncountedTrades(trading.uncountedTrades);
+                .indicativeSide(trading.indicative.surplusSide()).uncountedTrades(trading.uncountedTrades)
+                .hasNewerIds(flag(trading.hasNewerIds)).hasEarlierIds(flag(trading.hasEarlierIds));
         }
         rows.end();
     }

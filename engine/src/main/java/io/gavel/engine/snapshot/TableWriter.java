@@ -217,7 +217,8 @@ final class TableWriter extends RecordWriter
             .hiddenQtyLots(Orders.PLACE_BOOK == orders.place(slot) ? orders.leavesQty(slot) - pool.leavesLots(slot) : 0)
             .minQtyLots(orders.minQty(slot))
             .feeRate(orders.feeRate(slot)).flags(orders.flags(slot)).trail(isWatched ? orders.trail(slot) : 0)
-            .stopLimitTicks(isWatched ? orders.stopLimitTicks(slot) : 0);
+            .stopLimitTicks(isWatched ? orders.stopLimitTicks(slot) : 0).surplusMinor(orders.surplusMinor(slot))
+            .countedStopTicks(orders.countedStopTicksIfSet(slot)).turnSeq(orders.turnSeqIfSet(slot));
         ordersRecord.limit(orders.clOrdId(slot, clOrdId).write(buffer, ordersRecord.limit()));
         if (orders.isOfBracket(slot))
         {

@@ -1,11 +1,13 @@
 package io.gavel.engine.snapshot;
 
+import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.participant.FirstIds;
 import io.gavel.engine.participant.IdSet;
 import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
 import io.gavel.schema.SnapshotClOrdIdsDecoder;
+import io.gavel.schema.SnapshotEarlierIdsDecoder;
 import io.gavel.schema.SnapshotIdTableDecoder;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +58,19 @@ final class UsedIdsLoader
         }
         table.restoreBuckets(record.bucketCount());
         return table;
+    }
+
+    /** All tables so far were those of the earlier ids. */
+    void onEndOfEarlier(final SnapshotEarlierIdsDecoder record)
+    {
+        if (!unfilled.isEmpty() || null != participants.earlierIds())
+        {
+            throw new InvariantViolation("snapshot: expected the earlier client order ids once, and whole");
+        }
+        participants.setIdsAside(record.heldBytes());
+        participants.idBlocks().restorePeak(record.newerPeakBytes());
+        unfilled = new ArrayList<>();
+        next = 0;
     }
 
     /** False where every table is filled: then the ids are of behaviour 1 to 4, and it has read none. */

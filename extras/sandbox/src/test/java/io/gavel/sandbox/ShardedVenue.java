@@ -2,6 +2,7 @@ package io.gavel.sandbox;
 
 import io.gavel.client.AdminReport;
 import io.gavel.client.Courier;
+import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.session.ClientSettings;
 import io.gavel.client.transport.InProcessVenue;
@@ -100,6 +101,11 @@ public final class ShardedVenue implements AutoCloseable
     public static <T> T await(final CompletableFuture<T> answer)
     {
         return answer.orTimeout(30, TimeUnit.SECONDS).join();
+    }
+
+    static void accepted(final CompletableFuture<ExecutionReport> answer)
+    {
+        assertEquals(RejectReason.NONE, await(answer).rejectReason());
     }
 
     /** The result of a command that must be accepted. */

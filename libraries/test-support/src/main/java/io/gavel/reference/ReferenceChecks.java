@@ -132,9 +132,9 @@ record ReferenceChecks(ReferenceState state)
         {
             return RejectReason.INVALID_DISPLAY_QTY;
         }
-        if (order.is(Where.AT_STOP) && order.terms().min() > lots)
+        if (order.isOnlyLoweredBy(command))
         {
-            return RejectReason.INVALID_MIN_QTY;
+            return RejectReason.NONE;
         }
         final RejectReason closed = closed();
         final long price = 0 == command.price() ? order.price() : command.price();

@@ -28,6 +28,7 @@ final class ReferenceOrder
     private long open;
     private long shown;
     private long place;
+    private long min;
 
     ReferenceOrder(final VenueOrder terms, final long price)
     {
@@ -38,6 +39,7 @@ final class ReferenceOrder
         // What shows all of itself at first is no iceberg.
         display = terms.display() < terms.lots() ? terms.display() : 0;
         open = terms.lots();
+        min = terms.min();
     }
 
     ReferenceOrder copy()
@@ -46,6 +48,7 @@ final class ReferenceOrder
         copy.type = type;
         copy.where = where;
         copy.stop = stop;
+        copy.min = min;
         copy.display = display;
         copy.filled = filled;
         copy.open = open;
@@ -227,8 +230,26 @@ final class ReferenceOrder
     }
 
     /** Takes lots out of what is hidden, and where that is not enough out of what is shown. */
+    /** Lots that must trade at once. They fall with the quantity. */
+    long min()
+    {
+        return min;
+    }
+
+    boolean isOnlyLoweredBy(final VenueCommand.Replace command)
+    {
+        return 0 != command.lots() && command.lots() < filled + open && keeps(command.price(), price) &&
+            keeps(command.stop(), stop) && keeps(command.display(), display);
+    }
+
+    private static boolean keeps(final long given, final long present)
+    {
+        return 0 == given || given == present;
+    }
+
     void reduceTo(final long newOpen)
     {
+        min = Math.min(min, newOpen);
         open = newOpen;
         shown = Math.min(shown, newOpen);
     }
@@ -239,5 +260,6 @@ final class ReferenceOrder
         open = newOpen;
         display = newDisplay;
         stop = newStop;
+        min = Math.min(min, newOpen);
     }
 }

@@ -12,6 +12,7 @@ final class ReferenceState
 {
     // In the order of entry; a closed order is taken out.
     private final List<ReferenceOrder> orders = new ArrayList<>();
+    private final List<ReferenceOrder> byTurn = new ArrayList<>();
     private TradingPhase phase;
     private ReferenceBands bands = new ReferenceBands(0, 0, 0, 0);
     private long nowNs;
@@ -27,6 +28,7 @@ final class ReferenceState
     {
         final ReferenceState copy = new ReferenceState(phase);
         orders.forEach(order -> copy.orders.add(order.copy()));
+        byTurn.forEach(order -> copy.byTurn.add(copy.find(order.id())));
         copy.bands = bands;
         copy.nowNs = nowNs;
         copy.places = places;
@@ -82,6 +84,19 @@ final class ReferenceState
         return ++places;
     }
 
+    /** A replaced stop comes after all others. */
+    void takeTurnAway(final ReferenceOrder order)
+    {
+        byTurn.remove(order);
+        byTurn.add(order);
+    }
+
+    /** Open orders in the order in which stops have their turn. */
+    List<ReferenceOrder> ordersByTurn()
+    {
+        return List.copyOf(byTurn);
+    }
+
     /** Open orders in the order of entry: a copy, so that orders may close meanwhile. */
     List<ReferenceOrder> orders()
     {
@@ -101,11 +116,13 @@ final class ReferenceState
     void open(final ReferenceOrder order)
     {
         orders.add(order);
+        byTurn.add(order);
     }
 
     void close(final ReferenceOrder order)
     {
         orders.remove(order);
+        byTurn.remove(order);
     }
 
     /** Orders of a side of the book, the one that trades first in front. */

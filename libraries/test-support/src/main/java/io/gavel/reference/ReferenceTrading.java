@@ -107,7 +107,7 @@ final class ReferenceTrading
 
     private void queueStops()
     {
-        for (final ReferenceOrder order : state.orders())
+        for (final ReferenceOrder order : state.ordersByTurn())
         {
             if (order.isTriggeredBy(state.bands().last()) && !queue.contains(order))
             {
@@ -153,7 +153,7 @@ final class ReferenceTrading
         {
         }).match(tried);
         return tried.filled() - order.filled() >=
-            (TimeInForce.FOK == order.tif() ? order.open() : order.terms().min());
+            (TimeInForce.FOK == order.tif() ? order.open() : order.min());
     }
 
     // True where the next trade would have left the dynamic band.

@@ -128,13 +128,12 @@ public final class ReferenceVenue implements VenueCommand.Handler
         final long open = 0 == command.lots() ? order.open() : command.lots() - order.filled();
         final long display = 0 == command.display() ? order.display() : command.display();
         final long stop = 0 == command.stop() ? order.stop() : command.stop();
-        final boolean hasPlace = order.is(Where.BOOK) || order.is(Where.AT_CLOSE);
-        if (hasPlace && stop == order.stop() && price == order.price() && open < order.open() &&
-            display == order.display())
+        if (order.isOnlyLoweredBy(command))
         {
             order.reduceTo(open);
             return;
         }
+        state.takeTurnAway(order);
         order.change(checks.limit(order.terms(), price), open, display, stop);
         if (order.is(Where.AT_STOP) || isReached(order))
         {

@@ -126,12 +126,12 @@ class ReferenceVenuePhasesTest extends VenueScript
         phase(TradingPhase.HALTED);
         enter(buy(4, 5, 100));
         says("REJECTED 4 INSTRUMENT_HALTED");
-        replace(1, 0, 4);
+        replace(1, 0, 6);
         says("REJECTED 1 INSTRUMENT_HALTED");
         cancel(1);
         says("CANCELED 1 5 REQUESTED");
         phase(TradingPhase.POST_CLOSE);
-        replace(2, 0, 4);
+        replace(2, 0, 6);
         says("REJECTED 2 MARKET_CLOSED");
         phase(TradingPhase.CLOSED);
         enter(buy(5, 5, 100));

@@ -289,13 +289,13 @@ class ReferenceVenueTest extends VenueScript
     }
 
     @Test
-    void shouldKeepTheEntryOrderOfAReplacedStop()
+    void shouldTakeTheTurnOfAReplacedStopAway()
     {
         enter(VenueOrder.stop(1, Side.BUY, 3, 105), VenueOrder.stop(2, Side.BUY, 3, 101));
         run(new VenueCommand.Replace(1, 0, 5, 0, 101));
         tradeAt(101);
-        says("ACCEPTED 902 @101", "TRADE 902x901 1@101", "TRIGGERED 1", "CANCELED 1 5 MARKET_REMAINDER",
-            "TRIGGERED 2", "CANCELED 2 3 MARKET_REMAINDER");
+        says("ACCEPTED 902 @101", "TRADE 902x901 1@101", "TRIGGERED 2", "CANCELED 2 3 MARKET_REMAINDER",
+            "TRIGGERED 1", "CANCELED 1 5 MARKET_REMAINDER");
     }
 
     @Test

@@ -77,13 +77,12 @@ public final class OrderReplaceCommand extends VenueCommand
 
     private ReplaceOrder replaceOf(final OpenOrder order)
     {
-        // A stop order has no limit to keep, and one that came alive no stop price to change.
+        // A stop order has no limit to keep.
         final BigDecimal limit = order.priceTicks() == 0 ? null : order.price();
-        final BigDecimal trigger = order.isWaiting() && order.stopPriceTicks() > 0 ? order.stopPrice() : null;
         return ReplaceOrder.of(orderId)
             .symbol(order.symbol())
             .price(price == null ? limit : price)
-            .stopPrice(stop == null ? trigger : stop)
+            .stopPrice(stop)
             .quantity(quantity == null ? order.orderQty() : quantity)
             .displayQuantity(display == null ? BigDecimal.ZERO : display)
             .expireTime(expire);

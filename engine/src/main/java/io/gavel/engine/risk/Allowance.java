@@ -3,21 +3,25 @@ package io.gavel.engine.risk;
 import io.gavel.engine.Venue;
 import io.gavel.schema.Scope;
 import io.gavel.schema.WorthType;
+import io.gavel.venue.Feature;
 
-/** What an order may still trade of the day's notional and worth limits of its account and its participant. */
-public final class DayAllowance
+/**
+ * The worth that an order may still trade within the limits of its account and its participant: those of the day, and
+ * the cap on one order. It matters where an order trades at another price than the one at which it was checked.
+ */
+public final class Allowance
 {
     private static final long UNLIMITED = Long.MAX_VALUE;
 
     private final Venue venue;
     private long leftMinor = UNLIMITED;
 
-    public DayAllowance(final Venue venue)
+    public Allowance(final Venue venue)
     {
         this.venue = venue;
     }
 
-    /** Looks up what is left for an order that is committed, and itself takes ownMinor of the open notional. */
+    /** Looks up what the day's limits leave an order that is committed, and itself takes ownMinor of the open worth. */
     public void begin(
         final int accountId, final int accountRow, final int participantId, final int participantRow,
         final int instrumentId, final long ownMinor)
@@ -49,6 +53,41 @@ public final class DayAllowance
             venue.worthLimits(exposures == venue.accountExposures() ? Scope.ACCOUNT : Scope.PARTICIPANT);
         final long roomMinor = limits.roomMinor(exposures.owner(row), limits.assetOf(row), WorthType.MAX_DAY_WORTH);
         leftMinor = Math.min(leftMinor, Exposures.sum(roomMinor, ownMinor));
+    }
+
+    /** The order was given so much room when it was accepted, and no later limit takes that. */
+    public void keep(final long roomMinor)
+    {
+        if (roomMinor > 0 && venue.behaviour().has(Feature.STOP_ROOM))
+        {
+            leftMinor = Math.max(leftMinor, roomMinor);
+        }
+    }
+
+    /**
+     * Also bounds it by MAX_ORDER_NOTIONAL.
+     *
+     * @param roomMinor what the order was accepted for, and may trade even if the cap was lowered since.
+     */
+    public void cap(
+        final int accountId, final int participantId, final int instrumentId, final long tradedMinor,
+        final long roomMinor)
+    {
+        if (venue.behaviour().has(Feature.ORDER_CAPS))
+        {
+            cap(venue.accountLimits().limit(accountId, instrumentId, LimitTable.MAX_ORDER_NOTIONAL),
+                tradedMinor, roomMinor);
+            cap(venue.participantLimits().limit(participantId, instrumentId, LimitTable.MAX_ORDER_NOTIONAL),
+                tradedMinor, roomMinor);
+        }
+    }
+
+    private void cap(final long capMinor, final long tradedMinor, final long roomMinor)
+    {
+        if (LimitTable.NONE != capMinor)
+        {
+            leftMinor = Math.min(leftMinor, Math.max(capMinor - tradedMinor, roomMinor));
+        }
     }
 
     public boolean isLimited()
