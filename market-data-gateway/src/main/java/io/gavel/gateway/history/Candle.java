@@ -1,6 +1,7 @@
 package io.gavel.gateway.history;
 
 import io.gavel.gateway.book.Sized;
+import io.gavel.gateway.book.Trade;
 
 import java.math.BigInteger;
 
@@ -12,6 +13,7 @@ import java.math.BigInteger;
  * @param openTicks     first price; where nothing was traded, all four are the last price before.
  * @param closeTicks    last price.
  * @param largeNotional price times quantity where its two parts don't hold it; else null.
+ * @param details       null without a trade, and where they are not known for all trades.
  */
 public record Candle(
     long timeSeconds,
@@ -24,7 +26,8 @@ public record Candle(
     long notionalLow,
     long trades,
     BigInteger largeLots,
-    BigInteger largeNotional) implements Sized
+    BigInteger largeNotional,
+    CandleDetails details) implements Sized
 {
     private static final int PART_BITS = 32;
     private static final long PART_MASK = 0xFFFF_FFFFL;
@@ -39,7 +42,22 @@ public record Candle(
             null, null);
     }
 
-    /** The candle of one trade. */
+    /** A candle without details. */
+    @SuppressWarnings("checkstyle:ParameterNumber")
+    public Candle(final long timeSeconds, final long openTicks, final long highTicks, final long lowTicks,
+        final long closeTicks, final long volumeLots, final long notionalHigh, final long notionalLow,
+        final long trades, final BigInteger largeLots, final BigInteger largeNotional)
+    {
+        this(timeSeconds, openTicks, highTicks, lowTicks, closeTicks, volumeLots, notionalHigh, notionalLow, trades,
+            largeLots, largeNotional, null);
+    }
+
+    static Candle of(final long timeSeconds, final Trade trade)
+    {
+        return of(timeSeconds, trade.priceTicks(), trade).withDetails(CandleDetails.of(trade));
+    }
+
+    /** The candle of one trade, without details. */
     static Candle of(final long timeSeconds, final long priceTicks, final Sized size)
     {
         final long notional = priceTicks * size.lots();
@@ -67,8 +85,10 @@ public record Candle(
             Math.min(lowTicks, later.lowTicks), later.closeTicks, volumeLots + later.volumeLots,
             notionalHigh + later.notionalHigh, notionalLow + later.notionalLow, trades + later.trades);
         final boolean isOverflow = (both.volumeLots | both.notionalHigh | both.notionalLow) < 0;
-        return isOverflow || isLarge() || later.isLarge() ?
+        final Candle exact = isOverflow || isLarge() || later.isLarge() ?
             both.withSums(exactLots().add(later.exactLots()), notional().add(later.notional())) : both;
+
+        return null == details || null == later.details ? exact : exact.withDetails(details.followedBy(later.details));
     }
 
     /** The same candle in finer units: so many of them are one tick, and one lot. */
@@ -79,9 +99,12 @@ public record Candle(
             return this;
         }
         final BigInteger factor = BigInteger.valueOf(lots);
+        final BigInteger notionalFactor = factor.multiply(BigInteger.valueOf(ticks));
+        final CandleDetails finer = null == details ? null : details.withSums(
+            details.takerBuyLots().multiply(factor), details.takerBuyNotional().multiply(notionalFactor));
         return new Candle(timeSeconds, openTicks * ticks, Math.multiplyExact(highTicks, ticks), lowTicks * ticks,
             closeTicks * ticks, 0, 0, 0, trades)
-            .withSums(exactLots().multiply(factor), notional().multiply(factor).multiply(BigInteger.valueOf(ticks)));
+            .withSums(exactLots().multiply(factor), notional().multiply(notionalFactor)).withDetails(finer);
     }
 
     /** The same candle in the shares after a split, to the nearest tick and lot above 0. */
@@ -96,7 +119,9 @@ public record Candle(
         return new Candle(timeSeconds, nearest(openTicks, oldShares, newShares),
             nearest(highTicks, oldShares, newShares), nearest(lowTicks, oldShares, newShares),
             nearest(closeTicks, oldShares, newShares), 0, 0, 0, trades)
-            .withSums(lots, notional().multiply(lots).multiply(oldShares).divide(exactLots().multiply(newShares)));
+            .withSums(lots, notional().multiply(lots).multiply(oldShares).divide(exactLots().multiply(newShares)))
+            .withDetails(null == details ? null : details.withSums(
+                details.takerBuyLots().multiply(lots).divide(exactLots()), details.takerBuyNotional()));
     }
 
     private static long nearest(final long value, final BigInteger factor, final BigInteger divisor)
@@ -122,14 +147,20 @@ public record Candle(
         final BigInteger high = notional.shiftRight(PART_BITS);
         return new Candle(timeSeconds, openTicks, highTicks, lowTicks, closeTicks, Sized.capped(lots),
             Sized.capped(high), notional.longValue() & PART_MASK, trades, Sized.large(lots),
-            null == Sized.large(high) ? null : notional);
+            null == Sized.large(high) ? null : notional, details);
+    }
+
+    Candle withDetails(final CandleDetails known)
+    {
+        return new Candle(timeSeconds, openTicks, highTicks, lowTicks, closeTicks, volumeLots, notionalHigh,
+            notionalLow, trades, largeLots, largeNotional, known);
     }
 
     /** The same candle as the first part of a longer span. */
     Candle at(final long seconds)
     {
         return new Candle(seconds, openTicks, highTicks, lowTicks, closeTicks, volumeLots, notionalHigh, notionalLow,
-            trades, largeLots, largeNotional);
+            trades, largeLots, largeNotional, details);
     }
 
     private boolean isLarge()
@@ -149,7 +180,8 @@ public record Candle(
         return null == largeNotional ? null : largeNotional.shiftRight(PART_BITS);
     }
 
-    private BigInteger notional()
+    /** Price times quantity, in ticks and lots. */
+    public BigInteger notional()
     {
         return null != largeNotional ? largeNotional : notional(BigInteger.valueOf(notionalHigh), notionalLow);
     }

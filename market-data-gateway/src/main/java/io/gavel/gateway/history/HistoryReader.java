@@ -27,8 +27,8 @@ import java.util.stream.LongStream;
 public final class HistoryReader
 {
     /** Columns of a candle. */
-    static final String CANDLE =
-        "time, open, high, low, close, volume, notional_high, notional_low, trades, volume_carry, notional_high_carry";
+    static final String CANDLE = "time, open, high, low, close, volume, notional_high, notional_low, trades, " +
+        "volume_carry, notional_high_carry, " + DetailColumns.NAMES;
 
     /** Columns of a trade. */
     static final String TRADE = "match_id, time_ns, price_ticks, lots, aggressor, busted, corrected, lots_carry";
@@ -129,7 +129,8 @@ public final class HistoryReader
     {
         final Candle candle = new Candle(row.getLong(column), row.getLong(column + 1), row.getLong(column + 2),
             row.getLong(column + 3), row.getLong(column + 4), row.getLong(column + 5), row.getLong(column + 6),
-            row.getLong(column + 7), row.getLong(column + 8));
+            row.getLong(column + 7), row.getLong(column + 8), null, null,
+            DetailColumns.read(row, column + 11, row.getLong(column + 8)));
         return 0 == row.getLong(column + 9) && 0 == row.getLong(column + 10) ? candle : candle.withSums(
             Carries.read(row, column + 5, column + 9),
             Candle.notional(Carries.read(row, column + 6, column + 10), candle.notionalLow()));
@@ -325,7 +326,7 @@ public final class HistoryReader
     private Candle candleOf(final Trade trade)
     {
         return splits.ofTrade(trade.matchId(),
-            Candle.of(TimeUnit.NANOSECONDS.toSeconds(trade.timeNs()), trade.priceTicks(), trade));
+            Candle.of(TimeUnit.NANOSECONDS.toSeconds(trade.timeNs()), trade));
     }
 
     private static int partSeconds(final CandleInterval interval)

@@ -61,7 +61,7 @@ interface HistoryStore extends Database
                 "price_ticks BIGINT NOT NULL, lots BIGINT NOT NULL, busted INTEGER NOT NULL, " +
                 "corrected INTEGER NOT NULL, PRIMARY KEY (after_seq, instrument_id, match_id))"),
             Migration.additive(Splits.TABLE), Migration.additive(ActionRows.TABLE), ActionRows.IDS_AND_RENAMES,
-            Migration.additive(DayRolls.TABLE), Carries.STEP));
+            Migration.additive(DayRolls.TABLE), Carries.STEP, DetailColumns.STEP));
     }
 
     /**

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 
 /**
  * Writes trades, and candles of a minute and of a day made of them, in one transaction with the place in the event
@@ -39,9 +40,10 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
 
     private static final String INSERT_CANDLE = "INSERT INTO candle (instrument_id, seconds, time, date, " +
         "first_match_id, open, high, low, close, volume, notional_high, notional_low, trades, volume_carry, " +
-        "notional_high_carry) ";
+        "notional_high_carry, " + DetailColumns.NAMES + ") ";
     private static final String EMPTY_CANDLES = "UPDATE candle SET open = 0, high = 0, low = 0, close = 0, " +
-        "volume = 0, notional_high = 0, notional_low = 0, trades = 0, volume_carry = 0, notional_high_carry = 0 ";
+        "volume = 0, notional_high = 0, notional_low = 0, trades = 0, volume_carry = 0, notional_high_carry = 0, " +
+        DetailColumns.EMPTY + " ";
     private static final int FORGOTTEN_MIN = 1_000;
 
     private final Connection connection;
@@ -102,16 +104,18 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
         insertTrade = connection.prepareStatement("INSERT INTO trade (instrument_id, match_id, time_ns, " +
             "price_ticks, lots, aggressor, busted, corrected, date, lots_carry) VALUES (?, ?, ?, ?, ?, ?, 0, 0, ?, ?)");
         addCandle = connection.prepareStatement(INSERT_CANDLE +
-            "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) " +
+            "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?" + ", ?".repeat(DetailColumns.COUNT) + ") " +
             "ON CONFLICT (instrument_id, seconds, time, date) DO UPDATE SET " +
             "open = CASE WHEN candle.trades = 0 THEN excluded.open ELSE candle.open END, " +
             "high = CASE WHEN candle.trades = 0 OR excluded.high > candle.high THEN excluded.high " +
             "ELSE candle.high END, " +
             "low = CASE WHEN candle.trades = 0 OR excluded.low < candle.low THEN excluded.low ELSE candle.low END, " +
             "close = excluded.close, " + Carries.sum("volume") + ", " + Carries.sum("notional_high") + ", " +
-            "notional_low = candle.notional_low + excluded.notional_low, trades = candle.trades + excluded.trades");
-        insertEmptyDay = connection.prepareStatement(
-            INSERT_CANDLE + "VALUES (?, ?, ?, ?, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0) ON CONFLICT DO NOTHING");
+            "notional_low = candle.notional_low + excluded.notional_low, trades = candle.trades + excluded.trades, " +
+            DetailColumns.ADD);
+        insertEmptyDay = connection.prepareStatement(INSERT_CANDLE +
+            "VALUES (?, ?, ?, ?, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0" + ", 0".repeat(DetailColumns.COUNT) + ") " +
+            "ON CONFLICT DO NOTHING");
         readDays();
     }
 
@@ -241,7 +245,7 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
     private void add(final int instrumentId, final int seconds, final long date, final Trade trade)
     {
         final long time = DAY == seconds ? TimeUnit.DAYS.toSeconds(date) : minuteOf(trade.timeNs());
-        final Part part = new Part(trade.matchId(), Candle.of(time, trade.priceTicks(), trade));
+        final Part part = new Part(trade.matchId(), Candle.of(time, trade));
         parts.merge(new Span(instrumentId, seconds, time, date), part, Part::followedBy);
     }
 
@@ -375,12 +379,14 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
         {
             final Span span = entry.getKey();
             final Candle candle = entry.getValue().candle();
-            Sql.bind(addCandle, span.instrumentId(), span.seconds(), span.time(), span.date(),
+            final LongStream values = LongStream.of(span.instrumentId(), span.seconds(), span.time(), span.date(),
                 entry.getValue().firstMatchId(), candle.openTicks(), candle.highTicks(), candle.lowTicks(),
                 candle.closeTicks(), Carries.rest(candle.lots(), candle.largeLots()),
                 Carries.rest(candle.notionalHigh(), candle.largeNotionalHigh()), candle.notionalLow(), candle.trades(),
                 Carries.carry(candle.lots(), candle.largeLots()),
-                Carries.carry(candle.notionalHigh(), candle.largeNotionalHigh())).addBatch();
+                Carries.carry(candle.notionalHigh(), candle.largeNotionalHigh()));
+            Sql.bind(addCandle, LongStream.concat(values, LongStream.of(DetailColumns.values(candle))).toArray())
+                .addBatch();
         }
         addCandle.executeBatch();
         parts.clear();

@@ -56,7 +56,7 @@ final class InstrumentCandles
         }
         lastMatchId = trade.matchId();
         final long date = day.dateOf(trade.matchId(), rolls.dateOf(trade.timeNs()));
-        final Candle candle = Candle.of(TimeUnit.NANOSECONDS.toSeconds(trade.timeNs()), trade.priceTicks(), trade);
+        final Candle candle = Candle.of(TimeUnit.NANOSECONDS.toSeconds(trade.timeNs()), trade);
         if (null != open && open.timeSeconds() == candle.timeSeconds() && openDate == date)
         {
             open = open.followedBy(candle);

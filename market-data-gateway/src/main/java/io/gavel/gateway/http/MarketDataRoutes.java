@@ -14,6 +14,7 @@ import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.book.TradeHistory;
 import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.history.AverageWindow;
+import io.gavel.gateway.history.Candle;
 import io.gavel.gateway.history.CandleInterval;
 import io.gavel.gateway.history.History;
 import io.gavel.gateway.history.HistoryReader;
@@ -494,17 +495,24 @@ final class MarketDataRoutes
         final boolean isForward = "forward".equals(request.text("direction"));
         ApiException.check(isForward || List.of("", "backward").contains(request.text("direction")),
             "direction is not known: expected backward or forward");
-        final boolean isAdjusted = "true".equals(request.text("adjusted"));
-        ApiException.check(isAdjusted || List.of("", "false").contains(request.text("adjusted")),
-            "adjusted is not known: expected true or false");
+        final boolean isAdjusted = isSet(request, "adjusted");
+        final Json.Row<Candle> row = isSet(request, "details") ? MarketJson::detailedCandle : MarketJson::candle;
         final Json.Fields head = json -> json.writeStringField("interval", interval.text());
-        return history(request, aheadSeconds, isForward, "candles", MarketJson::candle, head, (stored, span) ->
+        return history(request, aheadSeconds, isForward, "candles", row, head, (stored, span) ->
         {
             final int id = span.instrumentId();
             final HistoryReader reader = isAdjusted ? stored.adjusted(id) : stored;
             return isForward ? reader.oldestCandles(id, interval, span.fromSeconds(), span.toSeconds(), span.limit()) :
                 reader.candles(id, interval, span.fromSeconds(), span.toSeconds(), span.limit());
         });
+    }
+
+    private static boolean isSet(final RestRequest request, final String flag)
+    {
+        ApiException.check(List.of("", "false", "true").contains(request.text(flag)),
+            flag + " is not known: expected true or false");
+
+        return "true".equals(request.text(flag));
     }
 
     /** By its name, or as {@code resolution} in seconds; a minute where it is left out. */

@@ -142,6 +142,11 @@ final class JsonMessages implements StreamMessages
         return document(head, json -> Json.rows(json, "candles", instrument, newest, MarketJson::candle));
     }
 
+    byte[] detailedCandles(final Head head, final List<Candle> newest)
+    {
+        return document(head, json -> Json.rows(json, "candles", instrument, newest, MarketJson::detailedCandle));
+    }
+
     @Override
     public byte[] average(final Head head, final Average average)
     {

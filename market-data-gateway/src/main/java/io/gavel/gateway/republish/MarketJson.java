@@ -9,12 +9,14 @@ import io.gavel.gateway.book.TradeChange;
 import io.gavel.gateway.book.Uncrossing;
 import io.gavel.gateway.history.Average;
 import io.gavel.gateway.history.Candle;
+import io.gavel.gateway.history.CandleDetails;
 import io.gavel.schema.Side;
 import io.gavel.venue.Listing;
 
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.List;
 
 /**
  * Trades, and the state, auctions and figures of an instrument, as REST and WebSocket write them.
@@ -162,6 +164,32 @@ public final class MarketJson
         Json.decimal(json, "volume", candle.quantity(instrument));
         average(json, "vwap", instrument, candle.exactVwap());
         json.writeNumberField("trades", candle.trades());
+    }
+
+    /**
+     * The same and its details, which are null where they are not known.
+     *
+     * @throws IOException from the generator.
+     */
+    public static void detailedCandle(
+        final JsonGenerator json, final Listing instrument, final Candle candle) throws IOException
+    {
+        candle(json, instrument, candle);
+        final BigDecimal tickLotValue = instrument.tick().multiply(instrument.lot());
+        Json.decimal(json, "value", tickLotValue.multiply(new BigDecimal(candle.notional())));
+        final CandleDetails details = candle.details();
+        if (null == details)
+        {
+            for (final String name : List.of("firstMatchId", "lastMatchId", "takerBuyVolume", "takerBuyValue"))
+            {
+                json.writeNullField(name);
+            }
+            return;
+        }
+        json.writeNumberField("firstMatchId", details.firstMatchId());
+        json.writeNumberField("lastMatchId", details.lastMatchId());
+        Json.decimal(json, "takerBuyVolume", instrument.lot().multiply(new BigDecimal(details.takerBuyLots())));
+        Json.decimal(json, "takerBuyValue", tickLotValue.multiply(new BigDecimal(details.takerBuyNotional())));
     }
 
     /**

@@ -694,6 +694,10 @@ public final class Republisher implements EventListener, MarketListener
         {
             throw ApiException.invalidParameter("other venues and consolidated quotes are not binary: use JSON");
         }
+        if (StreamFormat.JSON != client.format() && channel.hasDetails())
+        {
+            throw ApiException.invalidParameter("detailed candles are not binary: use JSON");
+        }
         final List<StreamClient.Start> starts = new ArrayList<>();
         for (final Market market : asked)
         {

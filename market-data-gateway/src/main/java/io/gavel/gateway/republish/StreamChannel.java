@@ -45,7 +45,17 @@ public enum StreamChannel
     AVERAGE_QUARTER_HOUR(AverageWindow.QUARTER_HOUR),
 
     /** The best bid and offer over all venues, in JSON only. */
-    CONSOLIDATED("consolidated", true);
+    CONSOLIDATED("consolidated", true),
+
+    /** The newest two candles with their details, in JSON only. */
+    DETAILED_SECOND("detailedCandles.", CandleInterval.SECOND),
+    DETAILED_MINUTE("detailedCandles.", CandleInterval.MINUTE),
+    DETAILED_FIVE_MINUTES("detailedCandles.", CandleInterval.FIVE_MINUTES),
+    DETAILED_QUARTER_HOUR("detailedCandles.", CandleInterval.QUARTER_HOUR),
+    DETAILED_HOUR("detailedCandles.", CandleInterval.HOUR),
+    DETAILED_DAY("detailedCandles.", CandleInterval.DAY),
+    DETAILED_WEEK("detailedCandles.", CandleInterval.WEEK),
+    DETAILED_MONTH("detailedCandles.", CandleInterval.MONTH);
 
     private final String text;
     private final boolean isConflated;
@@ -59,7 +69,12 @@ public enum StreamChannel
 
     StreamChannel(final CandleInterval interval)
     {
-        this("candles." + interval.text(), true, interval, null);
+        this("candles.", interval);
+    }
+
+    StreamChannel(final String prefix, final CandleInterval interval)
+    {
+        this(prefix + interval.text(), true, interval, null);
     }
 
     StreamChannel(final AverageWindow window)
@@ -80,6 +95,17 @@ public enum StreamChannel
     CandleInterval interval()
     {
         return interval;
+    }
+
+    boolean hasDetails()
+    {
+        return compareTo(DETAILED_SECOND) >= 0;
+    }
+
+    /** Whether the binary format lacks it. */
+    public boolean isJsonOnly()
+    {
+        return CONSOLIDATED == this || hasDetails();
     }
 
     /** Of the averages; null for any other channel. */

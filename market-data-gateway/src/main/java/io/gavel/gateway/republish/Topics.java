@@ -265,6 +265,13 @@ final class Topics
             }));
     }
 
+    private Topic candles(final Market market, final Topic.Key key, final StreamMessages messages)
+    {
+        return new DocumentTopic<>(market, key, epoch, messages,
+            of -> candles.apply(of).newest(of.instrument().instrumentId(), key.channel().interval()),
+            key.channel().hasDetails() ? ((JsonMessages)messages)::detailedCandles : messages::candles);
+    }
+
     private Topic make(final Market market, final Topic.Key key)
     {
         epoch++;
@@ -287,8 +294,7 @@ final class Topics
             case STATISTICS ->
                 new DocumentTopic<>(market, key, epoch, messages, Market::statistics, messages::statistics);
             default -> null != key.channel().interval() ?
-                new DocumentTopic<>(market, key, epoch, messages, of -> candles.apply(of).newest(
-                    of.instrument().instrumentId(), key.channel().interval()), messages::candles) :
+                candles(market, key, messages) :
                 new DocumentTopic<>(market, key, epoch, messages, of -> candles.apply(of).average(
                     of.instrument().instrumentId(), key.channel().window()), messages::average);
         };

@@ -108,7 +108,17 @@ class HistoryTest
 
     private List<Candle> candles(final CandleInterval interval, final long toSeconds) throws SQLException
     {
+        return withoutDetails(detailedCandles(interval, toSeconds));
+    }
+
+    private List<Candle> detailedCandles(final CandleInterval interval, final long toSeconds) throws SQLException
+    {
         return read(reader -> reader.candles(AAPL, interval, 0, toSeconds, 1_000)).rows();
+    }
+
+    private static List<Candle> withoutDetails(final List<Candle> candles)
+    {
+        return candles.stream().map(candle -> candle.withDetails(null)).toList();
     }
 
     private static Candle candle(
@@ -157,7 +167,7 @@ class HistoryTest
         }
         write();
         final long end = seconds + 1;
-        final List<Candle> all = candles(interval, end);
+        final List<Candle> all = detailedCandles(interval, end);
 
         assertEquals(all, read(reader -> Stream.iterate(reader.oldestCandles(AAPL, interval, 0, end, 1),
             Objects::nonNull, page -> 0 == page.olderSeconds() ? null :
@@ -345,8 +355,8 @@ class HistoryTest
         trade(FIRST + day * SECOND_NS, 330, 4).adjusted(AAPL, 220, 3, 2).adjusted(AAPL, 210, 1, 1);
         trade(FIRST + (day + 120) * SECOND_NS, 230, 1);
         write();
-        final Function<HistoryReader, List<Candle>> days =
-            reader -> reader.adjusted(AAPL).candles(AAPL, CandleInterval.DAY, 0, MIDNIGHT + 2 * day, 9).rows();
+        final Function<HistoryReader, List<Candle>> days = reader ->
+            withoutDetails(reader.adjusted(AAPL).candles(AAPL, CandleInterval.DAY, 0, MIDNIGHT + 2 * day, 9).rows());
 
         assertEquals(List.of(candle(MIDNIGHT, 200, 200, 200, 200, 30, 6_000, 1),
             candle(MIDNIGHT + day, 220, 230, 220, 230, 7, 1_550, 2)), read(days));
@@ -464,7 +474,7 @@ class HistoryTest
         final InstrumentCandles loaded = read(reader -> reader.newest(AAPL));
         for (final CandleInterval interval : CandleInterval.values())
         {
-            final List<Candle> candles = candles(interval, end);
+            final List<Candle> candles = detailedCandles(interval, end);
             candles.forEach(candle -> assertEquals(naive(holding, interval, candle.timeSeconds()),
                 0 == candle.trades() ? null : candle, "seed " + seed + " " + interval));
             final List<Candle> newest = candles.subList(Math.max(0, candles.size() - 2), candles.size());
@@ -495,11 +505,18 @@ class HistoryTest
     {
         final List<Trade> in = trades.values().stream().filter(trade ->
             interval.startOf(TimeUnit.NANOSECONDS.toSeconds(trade.timeNs())) == time).toList();
-        return in.isEmpty() ? null : candle(time, in.get(0).priceTicks(),
+        if (in.isEmpty())
+        {
+            return null;
+        }
+        final Candle candle = candle(time, in.get(0).priceTicks(),
             in.stream().mapToLong(Trade::priceTicks).max().getAsLong(),
             in.stream().mapToLong(Trade::priceTicks).min().getAsLong(), in.get(in.size() - 1).priceTicks(),
             in.stream().mapToLong(Trade::lots).sum(),
             in.stream().mapToLong(trade -> trade.priceTicks() * trade.lots()).sum(), in.size());
+        // The aggressor of each trade has bought.
+        return candle.withDetails(new CandleDetails(
+            in.get(0).matchId(), in.get(in.size() - 1).matchId(), candle.exactLots(), candle.notional()));
     }
 
     private static Average naive(final TreeMap<Long, Trade> trades, final AverageWindow window, final long end)

@@ -17,6 +17,7 @@ import io.gavel.schema.TradingPhase;
 import io.gavel.venue.EventStream;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.LocalDate;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,8 @@ import org.junit.jupiter.api.Test;
 /** A client is told the same, under the same numbers, whichever format it takes. */
 class StreamFormatsTest
 {
-    private static final Set<StreamChannel> CHANNELS = EnumSet.complementOf(EnumSet.of(StreamChannel.CONSOLIDATED));
+    private static final Set<StreamChannel> CHANNELS = EnumSet.copyOf(
+        Arrays.stream(StreamChannel.values()).filter(channel -> !channel.isJsonOnly()).toList());
 
     private final EventEncoder events = new EventEncoder();
     private final Republisher republisher = new Republisher();
