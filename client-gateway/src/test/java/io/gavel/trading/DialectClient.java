@@ -40,6 +40,12 @@ public record DialectClient(String url, TradedVenue.Trader trader)
             sign(signed), "", "X-MBX-APIKEY", trader.keyId());
     }
 
+    /** A request that needs no key. */
+    public Answer get(final String target)
+    {
+        return send("GET", target, "", "Accept", "application/json").join();
+    }
+
     /** The body has single quotes for double ones. */
     public Answer alpaca(final String method, final String target, final String body)
     {

@@ -24,6 +24,6 @@ public enum CommandKind
     /** A command of an operator. */
     ADMIN,
 
-    /** A command that this version of the library does not know: a newer one wrote the journal. */
+    /** A gateway's record of a refusal, or a command that a newer version of the library wrote to the journal. */
     OTHER
 }

@@ -464,6 +464,15 @@ public final class GavelClient implements AutoCloseable
         return setTimer(message(new SetDeadMansTimerEncoder()).timeoutNs(timerNs(timeout)));
     }
 
+    /**
+     * For a gateway: puts an order that it has refused itself into the audit trail of the trader for whom this client
+     * acts. Needs behaviour 22.
+     */
+    public CommandFuture<CommandReport> recordRefusal(final RefusedOrder order)
+    {
+        return submit(order.encode(), null);
+    }
+
     private CommandFuture<CommandReport> setTimer(final MessageEncoderFlyweight message)
     {
         return route.setTimer(Message.bytes(message, onBehalfOf, deadlineNs, 0), onBehalfOf);

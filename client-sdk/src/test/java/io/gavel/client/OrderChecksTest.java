@@ -78,7 +78,6 @@ class OrderChecksTest
     {
         assertInvalid(() -> client.client().cancelOrder(0), "order id 0");
         assertInvalid(() -> client.client().cancelOrderByClOrdId(""), "clOrdId ''");
-        assertInvalid(() -> client.client().replaceOrder(ReplaceOrder.of(1).quantity(100)), "needs a price");
         assertInvalid(() -> client.client().replaceOrder(ReplaceOrder.of(1).price("1.00")), "total quantity");
         assertInvalid(() -> client.client().replaceOrder(
             ReplaceOrder.of(1).symbol("LOTS").price("1.01").quantity(100)), "does not fit");

@@ -158,7 +158,8 @@ class OrderInstructionsTest
             "displayQtyLots=1|expireTimeNs=1893553445000000006" + named,
             venue.lastCommand(new OrderCancelReplaceRequestDecoder()));
         client.now(client.client().replaceOrder(ReplaceOrder.of(42).symbol("LOTS").quantity(500).price("2.00")));
-        assertEquals("clientSeq=2|orderId=42|priceTicks=40|orderQtyLots=5|origClOrdId=''|clOrdId=''",
+        assertEquals("clientSeq=2|orderId=42|priceTicks=40|orderQtyLots=5|stopPriceTicks=0|" +
+            "displayQtyLots=0|expireTimeNs=0" + named,
             venue.lastCommand(new OrderCancelReplaceRequestDecoder()));
     }
 

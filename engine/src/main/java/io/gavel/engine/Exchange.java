@@ -528,6 +528,8 @@ public final class Exchange
                 frame.decode(massCancel), participant.participantId(), connection, answer);
             case SetCancelOnDisconnectDecoder.TEMPLATE_ID -> connections.onSetCancelOnDisconnect(
                 frame.decode(cancelOnDisconnect), connection, answer);
+            case RecordRefusalDecoder.TEMPLATE_ID -> trading.refusals.onRecord(
+                frame.decode(new RecordRefusalDecoder()), participant.participantId(), connection, answer);
             default -> connections.onSetDeadMansTimer(
                 frame.decode(deadMansTimer), participant.participantId(), connection, answer);
         }

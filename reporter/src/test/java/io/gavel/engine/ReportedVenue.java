@@ -311,7 +311,12 @@ public final class ReportedVenue implements EngineOutput, EventSource
 
     public int addTrader(final String name)
     {
-        must(encoder.addParticipant(seq(0), name, Role.TRADER, 4_096));
+        return addParticipant(name, Role.TRADER);
+    }
+
+    public int addParticipant(final String name, final Role role)
+    {
+        must(encoder.addParticipant(seq(0), name, role, 4_096));
         connect(venue().participants().ids().next() - 1);
         return venue().participants().ids().next() - 1;
     }

@@ -163,6 +163,8 @@ public enum Feature
     DEBTS_AND_CHECKS_WHEN_FULL(22),
     /** A bust or a correction also changes what the instrument's successors count against their day's limits. */
     INHERITED_CORRECTIONS(22),
+    /** The events tell of the orders that a gateway has refused itself. */
+    RECORDED_REFUSALS(22),
     /** An LEI with the check digits 00, 01 or 99 is refused. */
     STRICT_LEIS(22),
     /** A repeated identity check does not undo a later decision. */

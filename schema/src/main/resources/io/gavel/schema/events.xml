@@ -387,6 +387,19 @@
         <field name="symbol" id="13" type="Symbol" description="of the asset"/>
     </sbe:message>
 
+    <sbe:message name="OrderRefused" id="114" sinceVersion="23" description="Private: a gateway has refused an order without sending it">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="participantId" id="3" type="int32" description="whose order it was"/>
+        <field name="senderId" id="4" type="int32" description="the gateway"/>
+        <field name="side" id="5" type="Side" description="the null value where it is not known"/>
+        <field name="clOrdId" id="6" type="LongText" description="this and the next three as the order had them; empty for none"/>
+        <field name="symbol" id="7" type="ShortText"/>
+        <field name="price" id="8" type="ShortText"/>
+        <field name="quantity" id="9" type="ShortText"/>
+        <field name="reason" id="10" type="LongText" description="what its sender was told"/>
+    </sbe:message>
+
     <sbe:message name="KillSwitchSet" id="60" description="Private">
         <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
         <field name="timeNs" id="2" type="int64" description="log time"/>

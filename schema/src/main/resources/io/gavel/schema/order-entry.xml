@@ -132,6 +132,16 @@
         <field name="timeoutNs" id="2" type="int64" description="after which the orders of the connection, or all of the trader, are cancelled; 0 for never"/>
     </sbe:message>
 
+    <sbe:message name="RecordRefusal" id="112" sinceVersion="23" description="A gateway tells of an order that it has refused itself; answered by a CommandReport">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="side" id="2" type="Side" description="the null value where it is not known"/>
+        <field name="clOrdId" id="3" type="LongText" description="this and the next three as the order had them; empty for none"/>
+        <field name="symbol" id="4" type="ShortText"/>
+        <field name="price" id="5" type="ShortText"/>
+        <field name="quantity" id="6" type="ShortText"/>
+        <field name="reason" id="7" type="LongText" description="what its sender was told"/>
+    </sbe:message>
+
     <sbe:message name="Bracket" id="8" description="Never sent alone: these fields may follow the fixed ones of a NewOrderSingle, whose blockLength then includes them">
         <field name="takeProfitTicks" id="1" type="int64" description="limit of the exit; 0 for none"/>
         <field name="stopLossTicks" id="2" type="int64" description="stop price of the exit; 0 for none"/>

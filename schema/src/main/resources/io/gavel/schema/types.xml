@@ -33,6 +33,8 @@
     <type name="ClientId" primitiveType="char" length="36" characterEncoding="US-ASCII" description="What a trader calls a withdrawal: characters from ! to ~, zero padded"/>
     <type name="Address" primitiveType="char" length="128" characterEncoding="US-ASCII" description="Where a custodian pays to, such as a wallet or its token for a bank account: characters from ! to ~, zero padded"/>
     <type name="AddressTag" primitiveType="char" length="32" characterEncoding="US-ASCII" description="The memo or tag that some addresses need: characters from ! to ~, zero padded; empty for none"/>
+    <type name="ShortText" primitiveType="char" length="32" characterEncoding="US-ASCII" description="Characters from space to ~, zero padded"/>
+    <type name="LongText" primitiveType="char" length="128" characterEncoding="US-ASCII" description="Characters from space to ~, zero padded"/>
     <type name="Zone" primitiveType="char" length="32" characterEncoding="US-ASCII" description="IANA time zone name, zero padded"/>
 
     <enum name="Side" encodingType="uint8" description="FIX tag 54">

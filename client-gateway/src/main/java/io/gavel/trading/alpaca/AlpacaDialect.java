@@ -75,7 +75,7 @@ public final class AlpacaDialect implements Dialect
     public void addTo(final RoutesConfig routes)
     {
         routes.post("/v2/orders", context -> withBody(context, Orders::place));
-        routes.get("/v2/orders", get(OrderList::of, "status", "limit", "after", "until", "direction", "nested",
+        routes.get("/v2/orders", get(Orders::list, "status", "limit", "after", "until", "direction", "nested",
             "symbols", "side", "asset_class", "before_order_id", "after_order_id"));
         routes.delete("/v2/orders", delete(207, (caller, url) -> Orders.cancelAll(caller)));
         routes.get("/v2/orders:by_client_order_id", get(Orders::getByClientId, "client_order_id"));

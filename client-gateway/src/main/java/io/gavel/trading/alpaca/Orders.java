@@ -9,6 +9,7 @@ import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.trading.alpaca.AlpacaId.Kind;
 import io.gavel.trading.http.Errors;
+import io.gavel.trading.http.RefusedRequest;
 import io.gavel.trading.service.Convention;
 import io.gavel.trading.service.OrderChange;
 import io.gavel.trading.service.OrderId;
@@ -40,6 +41,14 @@ final class Orders
     }
 
     static CompletableFuture<ObjectNode> place(final Caller caller, final Parameters body)
+    {
+        final RefusedRequest names = new RefusedRequest(LongIds.FIELD, "symbol", "side", "limit_price", "qty");
+
+        return caller.trading().refusals().recording(
+            caller.participantId(), () -> readAndSubmit(caller, body), failure -> names.of(failure, body::sent));
+    }
+
+    private static CompletableFuture<ObjectNode> readAndSubmit(final Caller caller, final Parameters body)
     {
         body.require("symbol", "side", "type", "time_in_force");
         final OrderRequest request = new OrderRequest();
@@ -97,10 +106,16 @@ final class Orders
             }));
     }
 
+    static CompletableFuture<?> list(final Caller caller, final Parameters url)
+    {
+        return OrderList.of(caller, url).thenCompose(orders -> TrailingStops.update(caller, orders));
+    }
+
     static CompletableFuture<ObjectNode> get(final Caller caller, final Parameters url)
     {
         final boolean isNested = "true".equals(url.choice("nested", "true", "false"));
-        return caller.read(history -> history.json(history.order(url.text("id")), isNested));
+        return caller.read(history -> history.json(history.order(url.text("id")), isNested))
+            .thenCompose(order -> TrailingStops.update(caller, order));
     }
 
     static CompletableFuture<ObjectNode> getByClientId(final Caller caller, final Parameters url)
@@ -113,6 +128,7 @@ final class Orders
                 absence.get();
                 return CompletableFuture.failedFuture(notFound);
             })
+            .thenCompose(order -> TrailingStops.update(caller, order))
             // A gateway that has not placed the order may know only the alias.
             .thenApply(order -> clientOrderId.equals(order.get(LongIds.FIELD).asText()) ?
                 order.put(LongIds.FIELD, url.text(LongIds.FIELD)) : order);

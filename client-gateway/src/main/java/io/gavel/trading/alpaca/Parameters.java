@@ -108,6 +108,12 @@ final class Parameters
         return has(name) ? fields.get(name).asText() : null;
     }
 
+    /** As it was sent, or null. It does not count as read. */
+    String sent(final String name)
+    {
+        return fields.hasNonNull(name) ? fields.get(name).asText() : null;
+    }
+
     /** Gives a field that is absent a value. */
     String textOrElse(final String name, final String absent)
     {

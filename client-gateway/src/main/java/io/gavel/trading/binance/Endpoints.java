@@ -3,6 +3,7 @@ package io.gavel.trading.binance;
 import io.gavel.client.TradingState;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.KeyRights;
+import io.gavel.trading.http.RefusedRequest;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.service.Listings;
@@ -83,16 +84,16 @@ final class Endpoints
         open("klines", "klines", any -> 2, market::klines);
         open("uiKlines", "uiKlines", any -> 2, market::klines);
         open("avgPrice", "avgPrice", any -> 2, market::averagePrice);
-        open("ticker/24hr", "ticker.24hr", oneOrAll(2, 80), market::dayTickers);
+        open("ticker/24hr", "ticker.24hr", oneOrAll(2, 80), new Tickers(market, symbols)::answer);
         open("ticker/price", "ticker.price", oneOrAll(2, 4), market::prices);
         open("ticker/bookTicker", "ticker.book", oneOrAll(2, 4),
             request -> market.tickers(request, MarketAnswers::bookTicker));
 
-        signed(POST, "order", "order.place", any -> 1, orders::place);
+        signed(POST, "order", "order.place", any -> 1, recorded(orders::place));
         signed(POST, "order/test", "order.test", any -> 1, orders::test);
-        signed(POST, "order/cancelReplace", "order.cancelReplace", any -> 1, orders::cancelReplace);
-        signed(POST, "order/oco", "orderList.place", any -> 1, orders::placeList);
-        signed(POST, "orderList/oco", "orderList.place.oco", any -> 1, orders::placeList);
+        signed(POST, "order/cancelReplace", "order.cancelReplace", any -> 1, recorded(orders::cancelReplace));
+        signed(POST, "order/oco", "orderList.place", any -> 1, recorded(orders::placeList));
+        signed(POST, "orderList/oco", "orderList.place.oco", any -> 1, recorded(orders::placeList));
         signed(DELETE, "order", "order.cancel", any -> 1, orders::cancel);
         signed(DELETE, "orderList", "orderList.cancel", any -> 1, orders::cancelList);
         signed(DELETE, "openOrders", "openOrders.cancelAll", any -> 1, orders::cancelAll);
@@ -128,6 +129,16 @@ final class Endpoints
         final ToIntFunction<Parameters> weight, final BiFunction<Key, Parameters, CompletableFuture<?>> handler)
     {
         byMethod.put(method, new Endpoint(verb, path, weight, GET == verb ? KeyRights.READ : KeyRights.TRADE, handler));
+    }
+
+    /** An order that the gateway refuses gets its row in the audit trail. */
+    private BiFunction<Key, Parameters, CompletableFuture<?>> recorded(
+        final BiFunction<Key, Parameters, CompletableFuture<?>> placing)
+    {
+        final RefusedRequest names = new RefusedRequest("newClientOrderId", "symbol", "side", "price", "quantity");
+
+        return (key, request) -> trading.refusals().recording(
+            key.participantId(), () -> placing.apply(key, request), failure -> names.of(failure, request::sent));
     }
 
     private static ToIntFunction<Parameters> oneOrAll(final int oneWeight, final int allWeight)

@@ -7,7 +7,6 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import static io.gavel.trading.binance.Wire.decimal;
@@ -24,6 +23,10 @@ final class MarketAnswers
         "quoteVolume", "q", "openTime", "O", "closeTime", "C", "firstId", "F", "lastId", "L", "count", "n",
         "priceChange", "p", "priceChangePercent", "P", "weightedAvgPrice", "w", "prevClosePrice", "x", "lastQty", "Q",
         "bidPrice", "b", "bidQty", "B", "askPrice", "a", "askQty", "A");
+
+    private static final int PERCENT_DECIMALS = 3;
+    /** Beyond those of a price. */
+    private static final int AVERAGE_DECIMALS = 4;
 
     private MarketAnswers()
     {
@@ -74,9 +77,11 @@ final class MarketAnswers
         return "SELL".equals(trade.get("aggressorSide").asText());
     }
 
-    static BigDecimal quoteVolume(final JsonNode figures)
+    /** A gateway of an earlier release gives only the rounded average price. */
+    static BigDecimal quoteVolume(final JsonNode candle)
     {
-        return decimal(figures, "volume").multiply(decimal(figures, "vwap"));
+        return candle.has("value") ?
+            decimal(candle, "value") : decimal(candle, "volume").multiply(decimal(candle, "vwap"));
     }
 
     static Map<String, Object> bookTicker(final String symbol, final JsonNode quote)
@@ -85,31 +90,47 @@ final class MarketAnswers
             "askPrice", decimal(quote, "ask"), "askQty", decimal(quote, "askSize"));
     }
 
-    /** A price of the day. Until the day's first trade, each is the last price before it. */
-    private static BigDecimal price(final JsonNode day, final String name, final JsonNode quote)
-    {
-        return 0 == decimal(day, name).signum() ? decimal(quote, "last") : decimal(day, name);
-    }
-
     static Map<String, Object> miniTicker(
-        final String symbol, final JsonNode day, final JsonNode quote, final long nowMs)
+        final String symbol, final LastDay window, final JsonNode quote, final long nowMs)
     {
-        return object("symbol", symbol, "openPrice", price(day, "open", quote), "highPrice", price(day, "high", quote),
-            "lowPrice", price(day, "low", quote), "lastPrice", price(day, "close", quote),
-            "volume", decimal(day, "volume"),
-            "quoteVolume", quoteVolume(day), "openTime", nowMs - TimeUnit.DAYS.toMillis(1), "closeTime", nowMs,
-            "firstId", -1, "lastId", -1, "count", day.get("trades"));
+        return miniTicker(symbol, figures(window, quote), window.startSeconds(), nowMs);
     }
 
-    static Map<String, Object> ticker(final String symbol, final JsonNode day, final JsonNode quote, final long nowMs)
+    private static Map<String, Object> miniTicker(
+        final String symbol, final Kline day, final long startSeconds, final long nowMs)
     {
-        final BigDecimal open = price(day, "open", quote);
-        final BigDecimal change = price(day, "close", quote).subtract(open);
-        final Map<String, Object> ticker = miniTicker(symbol, day, quote, nowMs);
+        return object("symbol", symbol, "openPrice", day.open(), "highPrice", day.high(), "lowPrice", day.low(),
+            "lastPrice", day.close(), "volume", day.volume(), "quoteVolume", day.quoteVolume(),
+            "openTime", startSeconds * 1_000, "closeTime", nowMs, "firstId", day.details().firstId(),
+            "lastId", day.details().lastId(), "count", day.trades());
+    }
+
+    /** Without a trade in the window, each price is the last one. The history may no longer have that. */
+    private static Kline figures(final LastDay window, final JsonNode quote)
+    {
+        final Kline day = window.sum();
+        final BigDecimal last = decimal(quote, "last");
+
+        return day.trades() > 0 || 0 == last.signum() ? day : new Kline(
+            day.interval(), day.start(), last, last, last, last, day.volume(), day.quoteVolume(), 0, day.details());
+    }
+
+    static Map<String, Object> ticker(final String symbol, final LastDay window, final JsonNode quote, final long nowMs)
+    {
+        final Kline day = figures(window, quote);
+        final BigDecimal change = day.close().subtract(day.open());
+        final Map<String, Object> ticker = miniTicker(symbol, day, window.startSeconds(), nowMs);
         ticker.putAll(bookTicker(symbol, quote));
-        return with(ticker, "priceChange", change, "priceChangePercent",
-            0 == open.signum() ? open : change.movePointRight(2).divide(open, 3, RoundingMode.HALF_UP),
-            "weightedAvgPrice", decimal(day, "vwap"), "prevClosePrice", "0", "lastQty", decimal(quote, "lastSize"));
+
+        return with(ticker, "priceChange", change,
+            "priceChangePercent", quotient(change.movePointRight(2), day.open(), PERCENT_DECIMALS),
+            "weightedAvgPrice", quotient(day.quoteVolume(), day.volume(), day.close().scale() + AVERAGE_DECIMALS),
+            "prevClosePrice", window.priceBefore(), "lastQty", decimal(quote, "lastSize"));
+    }
+
+    private static BigDecimal quotient(final BigDecimal dividend, final BigDecimal divisor, final int decimals)
+    {
+        return 0 == divisor.signum() ? BigDecimal.ZERO : dividend.divide(divisor, decimals, RoundingMode.HALF_UP);
     }
 
     /** Any of the tickers as a stream has it. */

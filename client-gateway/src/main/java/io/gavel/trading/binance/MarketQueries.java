@@ -107,7 +107,7 @@ final class MarketQueries
         }
         final long from = Math.max(0, interval.endOf(Math.floorDiv(request.startTimeMs() - 1, 1_000)));
         final int count = limit * interval.parts();
-        final String path = path("candles", instrument, "direction=forward&interval=" + interval.part().text() +
+        final String path = path("candles", instrument, "direction=forward&" + detailed(interval) +
             "&startTime=" + from + "&endTime=" + to + "&limit=" + Math.min(1_000, count) + "&cursor=");
         return from >= to ? completedFuture(List.of()) :
             pages(path, Long.toString(from), "candles", candle -> true, count)
@@ -122,10 +122,28 @@ final class MarketQueries
         // Days are few, and a closed one has no candle: whole pages reach them all at once.
         final int pageSize = interval.part().isOfDays() ? 1_000 : Math.min(1_000, count);
         final String path = path("candles", instrument,
-            "interval=" + interval.part().text() + "&startTime=" + fromSeconds + "&limit=" + pageSize + "&cursor=");
+            detailed(interval) + "&startTime=" + fromSeconds + "&limit=" + pageSize + "&cursor=");
         return fromSeconds >= toSeconds ? completedFuture(List.of()) :
             pages(path, Long.toString(toSeconds), "candles", candle -> true, count)
             .thenApply(candles -> candles.sorted(by("time")).toList());
+    }
+
+    private static String detailed(final Kline.Interval interval)
+    {
+        return "details=true&interval=" + interval.part().text();
+    }
+
+    /** Counted in today's shares, so that a split is no change of the price. */
+    CompletableFuture<LastDay> lastDay(final Listing instrument, final long startSeconds)
+    {
+        final long firstHour = LastDay.firstHour(startSeconds);
+        final String query = "adjusted=true&limit=100&";
+        final String minutes = query + detailed(LastDay.MINUTE) +
+            "&startTime=" + Math.max(0, startSeconds - LastDay.MINUTE.seconds()) + "&endTime=" + firstHour;
+        final String hours = query + detailed(LastDay.HOUR) + "&startTime=" + firstHour;
+
+        return get("candles", instrument, minutes).thenCombine(get("candles", instrument, hours), (first, rest) ->
+            LastDay.of(startSeconds, rows(first.get("candles")).toList(), rows(fresh(rest).get("candles")).toList()));
     }
 
     CompletableFuture<?> averagePrice(final Parameters request)
@@ -138,14 +156,6 @@ final class MarketQueries
         });
     }
 
-    CompletableFuture<?> dayTickers(final Parameters request)
-    {
-        final boolean isMini = "MINI".equals(request.option("type", "FULL", "MINI"));
-        return tickers(request, (symbol, quote) -> isMini ?
-            MarketAnswers.miniTicker(symbol, quote.get("statistics"), quote, clock.millis()) :
-            MarketAnswers.ticker(symbol, quote.get("statistics"), quote, clock.millis()));
-    }
-
     CompletableFuture<?> prices(final Parameters request)
     {
         return tickers(request, (symbol, quote) -> object("symbol", symbol, "price", decimal(quote, "last")));
@@ -154,13 +164,18 @@ final class MarketQueries
     /** One ticker where the request names a {@code symbol}, else a list. */
     CompletableFuture<?> tickers(final Parameters request, final BiFunction<String, JsonNode, Object> translation)
     {
-        return symbols.withStatus(request, symbols.selected(request))
-            .thenCompose(wanted -> wanted.isEmpty() ? completedFuture(List.of()) : tickers(wanted, translation))
-            .thenApply(tickers -> request.has("symbol") ? tickers.get(0) : tickers);
+        return quotes(request, translation).thenApply(tickers -> request.has("symbol") ? tickers.get(0) : tickers);
     }
 
-    private CompletableFuture<List<Object>> tickers(
-        final List<Listing> wanted, final BiFunction<String, JsonNode, Object> translation)
+    /** Translates the quote of each symbol that a request means. A quote has the trading day's statistics. */
+    <T> CompletableFuture<List<T>> quotes(final Parameters request, final BiFunction<String, JsonNode, T> translation)
+    {
+        return symbols.withStatus(request, symbols.selected(request))
+            .thenCompose(wanted -> wanted.isEmpty() ? completedFuture(List.of()) : quotes(wanted, translation));
+    }
+
+    private <T> CompletableFuture<List<T>> quotes(
+        final List<Listing> wanted, final BiFunction<String, JsonNode, T> translation)
     {
         final Map<String, String> names = wanted.stream().collect(Collectors.toMap(Listing::symbol, symbols::name));
         final String only = names.size() > 100 ? "" : "&symbols=" + encoded(String.join(",", names.keySet()));

@@ -40,6 +40,10 @@ final class MarketStream implements Upstream.Listener
     private final List<Upstream.Channel> channels;
     // The parts of the newest kline, by their start in seconds.
     private final NavigableMap<Long, JsonNode> candles = new TreeMap<>();
+    private final MarketQueries queries;
+    private final Executor thread;
+    // Of a ticker: null until it is fetched. It is fetched again each minute, which the candles of a minute tell.
+    private LastDay lastDay;
     private long klineStart;
     private boolean isFetching;
 
@@ -73,11 +77,16 @@ final class MarketStream implements Upstream.Listener
             return switch (kind)
             {
                 case "trade", "aggTrade" -> Stream.of("trades");
-                case "ticker", "miniTicker" -> Stream.of("statistics", "book.l1");
+                case "ticker", "miniTicker" -> Stream.of("detailedCandles.1h", "book.l1", "candles.1m");
                 case "bookTicker" -> Stream.of("book.l1");
-                case "kline" -> Stream.of("candles." + interval.part().text());
+                case "kline" -> Stream.of("detailedCandles." + interval.part().text());
                 default -> Stream.of("book.l2");
             };
+        }
+
+        private boolean isTicker()
+        {
+            return "ticker".equals(kind) || "miniTicker".equals(kind);
         }
 
         /** Whether an event tells a whole state, which a new subscriber gets at once. */
@@ -90,6 +99,8 @@ final class MarketStream implements Upstream.Listener
     MarketStream(final Name name, final Upstream upstream, final MarketQueries queries, final Executor thread)
     {
         this.name = name;
+        this.queries = queries;
+        this.thread = thread;
         clock = queries.clock;
         symbol = name.symbol;
         channels = name.channels().map(channel -> upstream.channel(channel, name.instrument)).toList();
@@ -119,6 +130,10 @@ final class MarketStream implements Upstream.Listener
     @Override
     public void onMessage()
     {
+        if (name.isTicker())
+        {
+            moveWindow();
+        }
         if (begun.isDone())
         {
             tell(List.copyOf(subscribers));
@@ -127,6 +142,35 @@ final class MarketStream implements Upstream.Listener
         {
             begun.complete(null);
         }
+    }
+
+    private void moveWindow()
+    {
+        final long startSeconds = LastDay.startAt(clock.millis());
+        if (!isFetching && (null == lastDay || startSeconds != lastDay.startSeconds()))
+        {
+            isFetching = true;
+            queries.lastDay(name.instrument, startSeconds).whenCompleteAsync(this::onLastDay, thread);
+        }
+    }
+
+    private void onLastDay(final LastDay fetched, final Throwable failure)
+    {
+        if (null != failure)
+        {
+            onFailure("the history does not answer");
+            return;
+        }
+        lastDay = fetched;
+        isFetching = false;
+        onMessage();
+    }
+
+    private LastDay lastDayWith(final JsonNode newestHours)
+    {
+        lastDay = lastDay.withHours(LastDay.HOUR.join(rows(newestHours.get("candles")).toList()));
+
+        return lastDay;
     }
 
     @Override
@@ -167,11 +211,11 @@ final class MarketStream implements Upstream.Listener
                 event("trade", MarketAnswers.withTrade(object("t", message.get("matchId")), message));
             case "aggTrade" -> !isTrade ? List.of() : event("aggTrade", MarketAnswers.aggregateTrade(message));
             case "ticker" ->
-                event("24hrTicker",
-                    abbreviated(MarketAnswers.ticker(symbol, message, channels.get(1).message, clock.millis())));
+                event("24hrTicker", abbreviated(
+                    MarketAnswers.ticker(symbol, lastDayWith(message), channels.get(1).message, clock.millis())));
             case "miniTicker" ->
-                event("24hrMiniTicker",
-                    abbreviated(MarketAnswers.miniTicker(symbol, message, channels.get(1).message, clock.millis())));
+                event("24hrMiniTicker", abbreviated(
+                    MarketAnswers.miniTicker(symbol, lastDayWith(message), channels.get(1).message, clock.millis())));
             case "bookTicker" ->
                 List.of(with(abbreviated(MarketAnswers.bookTicker(symbol, message)), "u", message.get("eventSeq")));
             case "kline" -> klines(message);

@@ -101,6 +101,12 @@ final class Parameters
         return signedText.getBytes(StandardCharsets.UTF_8);
     }
 
+    /** As it was sent, or null. It does not count as read. */
+    String sent(final String name)
+    {
+        return values.get(name);
+    }
+
     boolean has(final String name)
     {
         return values.containsKey(name);

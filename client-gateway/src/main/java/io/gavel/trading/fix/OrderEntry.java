@@ -8,6 +8,7 @@ import io.gavel.client.MassCancel;
 import io.gavel.client.NewOrder;
 import io.gavel.client.OutOfReachException;
 import io.gavel.client.QueryRejectedException;
+import io.gavel.client.RefusedOrder;
 import io.gavel.client.ReplaceOrder;
 import io.gavel.client.Report;
 import io.gavel.client.TradingState;
@@ -16,6 +17,7 @@ import io.gavel.client.VersionMismatchException;
 import io.gavel.client.query.Futures;
 import io.gavel.gateway.history.DayEnd;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.Side;
 import io.gavel.trading.fix.Reports.Refusal;
 import io.gavel.trading.records.Attributed;
 import io.gavel.trading.records.Execution;
@@ -37,7 +39,9 @@ import quickfix.field.ClOrdID;
 import quickfix.field.MassCancelRequestType;
 import quickfix.field.MassStatusReqType;
 import quickfix.field.MsgType;
+import quickfix.field.OrderQty;
 import quickfix.field.OrigClOrdID;
+import quickfix.field.Price;
 import quickfix.field.Symbol;
 
 import java.time.Duration;
@@ -335,10 +339,29 @@ final class OrderEntry
             new Outcome(null, reports.massCancelled(request, answer == null ? 0 : answer.eventSeq())));
     }
 
+    private static RefusedOrder asSent(final Request request, final Refusal refusal)
+    {
+        // FIX has 1 for a buy, 2 for a sell, and 5 and 6 for short sales.
+        final Side side = switch (String.valueOf(request.text(quickfix.field.Side.FIELD)))
+        {
+            case "1" -> Side.BUY;
+            case "2", "5", "6" -> Side.SELL;
+            default -> null;
+        };
+
+        return new RefusedOrder(request.text(ClOrdID.FIELD), request.text(Symbol.FIELD), side,
+            request.text(Price.FIELD), request.text(OrderQty.FIELD), refusal.text());
+    }
+
     CompletableFuture<Outcome> refuse(final Request request, final Refusal refusal, final long afterSeq)
     {
+        final boolean isFirstTry = !request.isInDoubt() && !request.isPossResend();
+        if (request.is(MsgType.ORDER_SINGLE) && refusal.eventSeq() == 0 && isFirstTry)
+        {
+            trading.refusals().record(participantId, asSent(request, refusal));
+        }
         final boolean isOfNoOrder = refusal.eventSeq() != 0 && !ID_MAY_BE_TAKEN.contains(refusal.reason());
-        if (request.is(MsgType.ORDER_SINGLE) && isOfNoOrder && !request.isInDoubt() && !request.isPossResend() ||
+        if (request.is(MsgType.ORDER_SINGLE) && isOfNoOrder && isFirstTry ||
             request.isMass() && lookups.stall().isPresent())
         {
             return completedFuture(new Outcome(null, reports.refused(request, refusal, null)));

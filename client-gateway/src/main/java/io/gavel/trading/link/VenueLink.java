@@ -229,6 +229,12 @@ public final class VenueLink
         return SchemaVersion.numberOf(client.behaviourVersion()) >= SchemaVersion.ORDER_PARTIES;
     }
 
+    /** Whether the venue records the orders that a gateway has refused. */
+    public boolean knowsRefusals()
+    {
+        return client.behaviourVersion() >= Feature.RECORDED_REFUSALS.behaviour();
+    }
+
     public boolean knowsIncludedFees()
     {
         return client.behaviourVersion() >= Feature.INCLUDED_FEES.behaviour();

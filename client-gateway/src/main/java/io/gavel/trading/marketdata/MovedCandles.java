@@ -62,6 +62,7 @@ final class MovedCandles
             Stream.concat(PRICES.stream(), Stream.of("vwap"))
                 .forEach(price -> scale(row, price, split.number("oldShares"), split.number("newShares")));
             scale(row, "volume", split.number("newShares"), split.number("oldShares"));
+            scale(row, "takerBuyVolume", split.number("newShares"), split.number("oldShares"));
         });
     }
 
@@ -92,7 +93,27 @@ final class MovedCandles
         put(newer, "high", decimal(older, "high").max(decimal(newer, "high")));
         put(newer, "low", decimal(older, "low").min(decimal(newer, "low")));
         ((ObjectNode)newer.fields()).put("trades", older.number("trades") + newer.number("trades"));
+        if (older.fields().has("value") && newer.fields().has("value"))
+        {
+            addDetails(older, newer);
+        }
         return newer;
+    }
+
+    private static void addDetails(final Part.Row older, final Part.Row newer)
+    {
+        final ObjectNode fields = (ObjectNode)newer.fields();
+        put(newer, "value", decimal(older, "value").add(decimal(newer, "value")));
+        if (!older.fields().hasNonNull("firstMatchId") || !fields.hasNonNull("firstMatchId"))
+        {
+            List.of("firstMatchId", "lastMatchId", "takerBuyVolume", "takerBuyValue").forEach(fields::putNull);
+            return;
+        }
+        fields.set("firstMatchId", older.fields().get("firstMatchId"));
+        for (final String sum : List.of("takerBuyVolume", "takerBuyValue"))
+        {
+            put(newer, sum, decimal(older, sum).add(decimal(newer, sum)));
+        }
     }
 
     private static BigDecimal notional(final Part.Row candle)

@@ -10,6 +10,7 @@ import io.gavel.client.FeeRates;
 import io.gavel.client.FeeStanding;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Identity;
+import io.gavel.client.OpenOrder;
 import io.gavel.client.OutOfReachException;
 import io.gavel.client.WorthUse;
 import io.gavel.schema.RejectReason;
@@ -148,6 +149,12 @@ public final class Lookups
     public CompletableFuture<List<CorporateActionNotice>> corporateActions(final long afterActionId)
     {
         return link.corporateActions(afterActionId);
+    }
+
+    /** As the venue has them now. The records don't know where a trailing stop has moved. */
+    public CompletableFuture<List<OpenOrder>> openOrdersAtVenue(final int participantId, final long accountId)
+    {
+        return link.onBehalfOf(participantId).openOrders(accountId);
     }
 
     /** What the participant pays, by fee class. */

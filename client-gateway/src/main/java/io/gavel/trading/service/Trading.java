@@ -68,6 +68,11 @@ public final class Trading
         turns = new Turns(link.isEmbedded() ? EMBEDDED_TURN_MAX : null);
     }
 
+    public Refusals refusals()
+    {
+        return new Refusals(link);
+    }
+
     /** The gateway's time of day. Events have the log's. */
     public Clock clock()
     {

@@ -12,6 +12,7 @@ import io.gavel.schema.Role;
 import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Download;
 import io.gavel.trading.http.Post;
+import io.gavel.trading.http.RefusedRequest;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.http.TradingJson;
 import io.gavel.trading.keys.Key;
@@ -28,6 +29,7 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
 
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -46,6 +48,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import static io.gavel.schema.KeyRights.READ;
 import static io.gavel.schema.KeyRights.TRADE;
@@ -297,6 +300,29 @@ public final class TradingRoutes implements Dialect
     }
 
     private CompletableFuture<?> place(final int participantId, final byte[] body)
+    {
+        final RefusedRequest names = new RefusedRequest("clOrdId", "symbol", "side", "price", "orderQty");
+
+        return service.trading().refusals().recording(participantId, () -> readAndPlace(participantId, body),
+            failure -> names.of(failure, fieldsOf(body)));
+    }
+
+    // A body that is no JSON has none, and its refusal says so.
+    private static UnaryOperator<String> fieldsOf(final byte[] body)
+    {
+        try
+        {
+            final JsonNode fields = TradingJson.MAPPER.readTree(body);
+
+            return name -> fields.path(name).asText(null);
+        }
+        catch (final IOException noJson)
+        {
+            return name -> null;
+        }
+    }
+
+    private CompletableFuture<?> readAndPlace(final int participantId, final byte[] body)
     {
         final OrderRequest request = TradingJson.read(body, OrderRequest.class);
         return service.trading().place(participantId, request).thenCompose(placed ->

@@ -12,6 +12,7 @@ import io.gavel.schema.NewOrderSingleDecoder;
 import io.gavel.schema.OrderCancelReplaceRequestDecoder;
 import io.gavel.schema.OrderCancelRequestDecoder;
 import io.gavel.schema.PlacePaymentDecoder;
+import io.gavel.schema.RecordRefusalDecoder;
 import io.gavel.schema.ReportDepositDecoder;
 import io.gavel.schema.ReportIdentityCheckDecoder;
 import io.gavel.schema.ReportWithdrawalDecoder;
@@ -154,6 +155,11 @@ public final class Routing
                 stoppedOwnerId = Math.max(read(new MassCancelRequestDecoder()).accountId(),
                     rest % Long.BYTES == 0 ? 0 : message.getInt(message.capacity() - Integer.BYTES, LITTLE_ENDIAN));
                 cancelsMany = true;
+                passesPayments = true;
+            }
+            case RecordRefusalDecoder.TEMPLATE_ID ->
+            {
+                reach = Reach.LOCAL;
                 passesPayments = true;
             }
             default -> reach = Reach.EACH;

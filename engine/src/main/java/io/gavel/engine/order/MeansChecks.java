@@ -47,7 +47,10 @@ final class MeansChecks
         {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        final long wholeMinor = Math.max(worthMinor, worthAtOnceMinor(candidate, lots));
+        // Most orders meet none in the book, and need no look at its price.
+        final boolean mayCross =
+            0 == candidate.priceTicks || instrument.book().wouldMatch(form.side, candidate.priceTicks);
+        final long wholeMinor = mayCross ? Math.max(worthMinor, worthAtOnceMinor(candidate, lots)) : worthMinor;
         final RejectReason ofLimits = checkLimits(candidate, form.side, lots, wholeMinor, lots, worthMinor);
         if (NONE != ofLimits)
         {

@@ -21,6 +21,7 @@ public final class Trading
     public final Cancels cancels;
     public final Replaces replaces;
     public final BracketExits exits;
+    public final Refusals refusals;
     public final OpenOrders openOrders;
     private final Venue venue;
     private final EventEncoder events;
@@ -58,6 +59,7 @@ public final class Trading
         cancels = new Cancels(venue, reports, openOrders, massCancels);
         replaces = new Replaces(venue, reports, openOrders, matcher, fillCheck);
         exits = new BracketExits(venue, reports, openOrders, matcher, fillCheck);
+        refusals = new Refusals(venue, events, reports);
         buy = new Order(venue);
         sell = new Order(venue);
         buyLimits = new AuctionLimits(venue, buy);

@@ -27,6 +27,7 @@ final class MessageForm
         add(ORDER_ENTRY, Kind.ORDER, 1, new NewOrderSingleDecoder(), new OrderCancelRequestDecoder());
         add(ORDER_ENTRY, Kind.ORDER, 0,
             new MassCancelRequestDecoder(), new SetCancelOnDisconnectDecoder(), new SetDeadMansTimerDecoder());
+        add(ORDER_ENTRY, Kind.ORDER, 0, new RecordRefusalDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 1, new OrderQueryDecoder(), new ClOrdIdQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0,
             new AccountQueryDecoder(), new AccountListQueryDecoder(), new OpenOrdersQueryDecoder(),

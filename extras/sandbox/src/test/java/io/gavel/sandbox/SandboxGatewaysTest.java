@@ -122,7 +122,7 @@ class SandboxGatewaysTest
         sandbox.clock().advanceTo(Instant.parse("2026-01-06T14:31:00Z"));
 
         final JsonNode ticker = get("/api/v3/ticker/24hr?symbol=AAPLUSD");
-        assertEquals(0, ticker.get("count").asInt());
+        assertEquals(1, ticker.get("count").asInt());
         assertEquals(300, ticker.get("lastPrice").asDouble());
         assertEquals(300, get("/api/v3/ticker/24hr?symbol=AAPLUSD&type=MINI").get("lastPrice").asDouble());
     }

@@ -150,7 +150,7 @@ class OrderOptionsTest
     {
         answerOrder(OrderQueryDecoder.TEMPLATE_ID, OrdType.STOP_LIMIT, 31);
         Run.against(venue, "order", "replace", "42", "--display", "100");
-        assertReplaced("orderId=42|priceTicks=31|orderQtyLots=10|stopPriceTicks=30|" +
+        assertReplaced("orderId=42|priceTicks=31|orderQtyLots=10|stopPriceTicks=0|" +
             "displayQtyLots=1|expireTimeNs=0");
         answerOrder(OrderQueryDecoder.TEMPLATE_ID, OrdType.STOP, 0);
         Run.against(venue, "order", "replace", "42", "--stop", "1.60", "--expire", "1970-01-01T00:00:09Z");

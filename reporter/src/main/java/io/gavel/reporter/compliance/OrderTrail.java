@@ -9,6 +9,7 @@ import io.gavel.reporter.report.Report;
 import io.gavel.reporter.report.Rows;
 import io.gavel.reporter.report.Selection;
 import io.gavel.schema.*;
+import io.gavel.schema.OrderRefusedDecoder;
 import io.gavel.venue.OrderParties;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -88,6 +89,7 @@ public final class OrderTrail implements Report
 
         selection.events(new TypedEvents()
             .on(new ExecutionReportDecoder(), this::onReport)
+            .on(new OrderRefusedDecoder(), this::onRefused)
             .on(new OrderTermsDecoder(),
                 event -> termsBytes.putBytes(0, event.buffer(), event.offset(), termsBytes.capacity()))
             .on(new OrderAddedDecoder(), this::onAdded)
@@ -179,6 +181,23 @@ public final class OrderTrail implements Report
         }
         keepAsLast(event.sideRaw(), order);
         keepUntilTheClose(order);
+    }
+
+    private void onRefused(final OrderRefusedDecoder event)
+    {
+        newestNs = event.timeNs();
+        flush();
+        final int instrumentId = selection.catalog().instrumentIds(event.symbol()).stream().findAny().orElse(0);
+        final int ownerId = event.participantId();
+        if (isAsked(instrumentId, 0) && selection.includes(ownerId, 0, event.timeNs()))
+        {
+            row = new TrailRow(event.timeNs(), event.eventSeq(), "REMO", steps.get(instrumentId)).refusal(event)
+                .set(Column.PARTICIPANT, selection.participant(ownerId, event.timeNs()))
+                .set(Column.LEI, selection.catalog().lei(ownerId, event.eventSeq(), event.timeNs()))
+                .set(Column.ENTERED_BY,
+                    selection.isForTrader() ? null : selection.participant(event.senderId(), event.timeNs()));
+            flush();
+        }
     }
 
     private void describe(final Order order, final long eventSeq, final long timeNs)

@@ -3,9 +3,12 @@ package io.gavel.reporter.compliance;
 import io.gavel.client.ExecutionReport;
 import io.gavel.reporter.report.Selection;
 import io.gavel.schema.CancelReason;
+import io.gavel.schema.ExecType;
+import io.gavel.schema.OrderRefusedDecoder;
 import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.schema.PostOnly;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.Side;
 import io.gavel.venue.Listing;
 import io.gavel.venue.OrderParties;
 
@@ -117,6 +120,26 @@ final class TrailRow
             .set(Column.REASON, RejectReason.NONE != report.rejectReason() ? report.rejectReason() :
                 CancelReason.NONE != report.cancelReason() ? report.cancelReason() : null);
         return 0 == report.lastQtyLots() ? this : quantity(Column.LAST_QUANTITY, report.lastQtyLots());
+    }
+
+    /** An order that a gateway has refused. Its price need not fit a tick, nor its symbol be known. */
+    TrailRow refusal(final OrderRefusedDecoder order)
+    {
+        return set(Column.EXEC_TYPE, ExecType.REJECTED).set(Column.SYMBOL, textOrNull(order.symbol()))
+            .set(Column.CL_ORD_ID, textOrNull(order.clOrdId()))
+            .set(Column.SIDE, Side.NULL_VAL == order.side() ? null : order.side())
+            .set(Column.PRICE, numberOrNull(order.price())).set(Column.QUANTITY, numberOrNull(order.quantity()))
+            .set(Column.REASON, "Refused by the gateway: " + order.reason());
+    }
+
+    private static String textOrNull(final String text)
+    {
+        return text.isEmpty() ? null : text;
+    }
+
+    private static BigDecimal numberOrNull(final String text)
+    {
+        return text.matches("-?[0-9]+(\\.[0-9]+)?") ? new BigDecimal(text) : null;
     }
 
     /** As {@code display=10 post_only=REJECT}. */

@@ -11,7 +11,13 @@ import io.gavel.reporter.Reporter;
 import io.gavel.reporter.report.Format;
 import io.gavel.reporter.report.Query;
 import io.gavel.reporter.report.ReportException;
+import io.gavel.schema.MessageHeaderEncoder;
+import io.gavel.schema.RecordRefusalEncoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
 import io.gavel.schema.TradingPhase;
+import io.gavel.venue.Feature;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +55,29 @@ class OrderTrailTest
     private final SplittableRandom random = new SplittableRandom(SEED);
     @TempDir
     private Path directory;
+
+    @Test
+    void shouldHaveARowForAnOrderThatAGatewayHasRefused() throws IOException
+    {
+        final ReportedVenue newest = new TradingFloor(Feature.RECORDED_REFUSALS.behaviour(), "ACME").venue;
+        final int gatewayId = newest.addParticipant("web", Role.GATEWAY);
+        for (final String symbol : List.of("ACME", "NOPE"))
+        {
+            final RecordRefusalEncoder refusal = new RecordRefusalEncoder()
+                .wrapAndApplyHeader(new UnsafeBuffer(new byte[512]), 0, new MessageHeaderEncoder())
+                .side(SELL).clOrdId("x").symbol(symbol).price("330.001").quantity("many").reason("no tick");
+            assertEquals(RejectReason.NONE, newest.command(gatewayId, refusal));
+        }
+
+        try (ReportedLedger ledger = new ReportedLedger(newest, directory))
+        {
+            assertEquals("""
+                REMO web ACME x SELL 330.001 Refused by the gateway: no tick
+                REMO web NOPE x SELL 330.001 Refused by the gateway: no tick
+                """, ReportedLedger.lines(ledger.rows(Kind.ORDERS),
+                "event", "participant", "symbol", "cl_ord_id", "side", "price", "quantity", "reason"));
+        }
+    }
 
     @Test
     void shouldTellEachEventOfAnOrderInTheWordsOfRts24() throws IOException

@@ -336,9 +336,10 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
                 RiskChanges.isNotional(limit.type()) && limit.symbol() == null && quotes.size() == 1;
             final BigDecimal value = namesAsset ?
                 quotes.get(0).toDecimal(limit.value()) : new BigDecimal(RiskChanges.valueOf(limit, client));
+            final String asset = namesAsset ? quotes.get(0).symbol() : null;
             export.add(Section.LIMITS, limit.type(), isOfAccount ? null : people.name((int)limit.ownerId()),
                 isOfAccount ? accounts.name(limit.ownerId()) : null, limit.symbol(),
-                value, limit.burst() == 0 ? null : limit.burst(), namesAsset ? quotes.get(0).symbol() : null);
+                value, limit.burst() == 0 ? null : limit.burst(), asset);
         }
         allWorths().forEach(limit -> export.add(Section.LIMITS, limit.type(),
             limit.scope() == Scope.ACCOUNT ? null : people.name((int)limit.ownerId()),
