@@ -48,7 +48,7 @@ test('tells of a trade on every stream and endpoint', async t => {
   has((await data(rest.aggTrades(AAPL, { startTime: transactTime, endTime: transactTime })))[0], trade);
   assert.deepEqual(await data(rest.aggTrades(AAPL, { startTime: transactTime + 1 })), []);
   assert.deepEqual(await data(rest.uiklines(AAPL, '1s', { endTime: k.t, limit: 1 })),
-    [[k.t, k.o, k.h, k.l, k.c, k.v, k.T, k.q, k.n, '0', '0', '0']]);
+    [[k.t, k.o, k.h, k.l, k.c, k.v, k.T, k.q, k.n, k.V, k.Q, '0']]);
   assert.ok(Math.abs((await data(rest.avgPrice(AAPL))).price - 320) < 1);
   assert.deepEqual(await data(rest.tickerPrice('', [AAPL])), [{ symbol: AAPL, price: '320.14' }]);
   has(await data(rest.bookTicker(AAPL)), { bidQty: '7', askPrice: '0' });
