@@ -241,6 +241,16 @@ tests:
         eval_time: 2m
         exp_samples:
           - {labels: '{alertname="GavelEmergencyLogon", venue="a"}', value: 1}
+  - name: somebody resets a colleague's second factor
+    interval: 1m
+    input_series:
+      - {series: 'gavel_staff_logon_loosened{venue="a", instance="a1"}', values: 0 0 1 1}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 1m, exp_samples: []}
+      - expr: count by (alertname, venue) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="GavelStaffLogonLoosened", venue="a"}', value: 1}
   - name: nobody takes or approves the withdrawals of venue a; a taken one has a day, and that of venue b ends
     interval: 1m
     input_series:

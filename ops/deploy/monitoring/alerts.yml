@@ -296,6 +296,13 @@ groups:
           summary: The emergency logon of venue {{ $labels.venue }} was used.
           action: Find out who used it, read the audit trail, and change its password.
 
+      - alert: GavelStaffLogonLoosened
+        expr: max by (venue) (gavel_staff_logon_loosened) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: A safeguard of staff logons was loosened at venue {{ $labels.venue }}.
+          action: Read the audit trail, and ask those whom it names.
+
       - alert: GavelWithdrawalStuck
         expr: max by (venue, status) (gavel_withdrawal_wait_seconds{status="requested"}) > 3600 or max by (venue, status) (gavel_withdrawal_wait_seconds) > 86400
         for: 5m

@@ -26,6 +26,12 @@ public record AdminReport(
     RejectReason rejectReason,
     String why) implements Report
 {
+    /** Where the command waits for {@link ProposalDesk a second person}: the id of its proposal. Else 0. */
+    public long proposalId()
+    {
+        return rejectReason == RejectReason.NOT_PERMITTED ? resultId : 0;
+    }
+
     /** Whether a kill, a halt or another restriction has not reached some shard, which may be trading without it. */
     public boolean hasMissedShards()
     {

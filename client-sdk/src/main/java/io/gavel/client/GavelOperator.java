@@ -202,6 +202,12 @@ public final class GavelOperator
         return new StaffDesk(this);
     }
 
+    /** Two-person control, and the commands that wait for a second person. */
+    public ProposalDesk proposals()
+    {
+        return new ProposalDesk(this);
+    }
+
     /** Splits, dividends and changes of symbol. */
     public CorporateActionDesk corporateActions()
     {

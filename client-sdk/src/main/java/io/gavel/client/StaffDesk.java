@@ -131,7 +131,7 @@ public final class StaffDesk
             .thenCompose((first) -> first);
     }
 
-    private List<GavelOperator> shardsWithinReach()
+    List<GavelOperator> shardsWithinReach()
     {
         final Route route = operator.route();
         final List<GavelOperator> shards = IntStream.range(0, route.isSpread() ? route.router().cores().count() : 0)

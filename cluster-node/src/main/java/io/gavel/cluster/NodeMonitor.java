@@ -91,6 +91,9 @@ record NodeMonitor(
         figures.shards().register(meters);
         meters.gauge("gavel_emergency_logon", "1 while an emergency logon has a session, and for an hour after.",
             () -> figures.emergency().isInUse(figures.logClock().timeNs()) ? 1 : 0);
+        meters.gauge("gavel_staff_logon_loosened",
+            "1 for an hour after a reset of staff, a new exemption, or the end of the demand or of two-person control.",
+            () -> figures.emergency().wasLoosened(figures.logClock().timeNs()) ? 1 : 0);
         figures.funding().register(meters, () -> figures.logClock().timeNs());
         figures.commandTimes().register(meters);
         meters.counter("gavel_engine_messages_total", "Commands, queries and resumes.", figures::commandCount);

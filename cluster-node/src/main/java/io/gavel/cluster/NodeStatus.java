@@ -193,6 +193,7 @@ final class NodeStatus implements AutoCloseable
         figures.warmUp().appendTo(json);
         figures.shards().appendTo(json);
         json.put("emergencyLogon", figures.emergency().isInUse(figures.logClock().timeNs()));
+        json.put("staffLogonLoosened", figures.emergency().wasLoosened(figures.logClock().timeNs()));
         figures.funding().appendTo(json);
         json.put("withdrawalWaitSeconds", figures.funding().waitSeconds(figures.logClock().timeNs()));
         return json

@@ -75,6 +75,7 @@ import io.gavel.ops.trading.InstantConverter;
 import io.gavel.ops.trading.InstrumentCommand;
 import io.gavel.ops.trading.OrderCommand;
 import io.gavel.ops.trading.ParticipantCommand;
+import io.gavel.ops.trading.ProposalCommand;
 import io.gavel.ops.trading.StaffCommand;
 import io.gavel.ops.trading.WhyCommand;
 import io.gavel.ops.upgrade.ActivateCommand;
@@ -178,6 +179,7 @@ import java.util.function.Function;
         AssetCommand.class,
         ParticipantCommand.class,
         StaffCommand.class,
+        ProposalCommand.class,
         KeyCommand.class,
         InstrumentCommand.class,
         CorporateActionCommand.class,

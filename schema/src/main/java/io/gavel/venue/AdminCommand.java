@@ -117,6 +117,9 @@ public enum AdminCommand
     ADMIT_STAFF(new AdmitStaffDecoder(), COPIED, Role.MARKET_DATA_READER),
     GRANT_PASS(new GrantPassDecoder(), LOCAL, Role.MARKET_DATA_READER),
 
+    SET_TWO_PERSON_CONTROL(new SetTwoPersonControlDecoder(), COPIED, OPERATOR),
+    DROP_PROPOSAL(new DropProposalDecoder(), LOCAL, OPERATOR, RISK_OFFICER),
+
     SET_LEI(new SetLeiDecoder(), COPIED, OPERATOR),
     SET_REQUIRED_TERMS(new SetRequiredTermsDecoder(), COPIED, OPERATOR),
 

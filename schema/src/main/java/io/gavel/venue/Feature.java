@@ -165,6 +165,8 @@ public enum Feature
     INHERITED_CORRECTIONS(22),
     /** The events tell of the orders that a gateway has refused itself. */
     RECORDED_REFUSALS(22),
+    /** A venue can demand two people for money and access, and notes when a safeguard of staff logons is loosened. */
+    TWO_PERSON_CONTROL(22),
     /** An LEI with the check digits 00, 01 or 99 is refused. */
     STRICT_LEIS(22),
     /** A repeated identity check does not undo a later decision. */

@@ -415,6 +415,18 @@
         <field name="why" id="3" type="Why"/>
     </sbe:message>
 
+    <sbe:message name="SetTwoPersonControl" id="120" sinceVersion="23" description="Whether a command of staff that moves money or gives access waits until a second person sends it too">
+        <field name="clientSeq" id="1" type="int64"/>
+        <field name="on" id="2" type="uint8"/>
+        <field name="why" id="3" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="DropProposal" id="121" sinceVersion="23" description="Nobody can confirm it any more">
+        <field name="clientSeq" id="1" type="int64"/>
+        <field name="proposalId" id="2" type="int64"/>
+        <field name="why" id="3" type="Why"/>
+    </sbe:message>
+
     <sbe:message name="DisableParticipant" id="31" sinceVersion="3" description="Ends its sessions, revokes its API keys, cancels its orders and refuses its logons">
         <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
         <field name="participantId" id="2" type="int32"/>

@@ -602,6 +602,20 @@
         <field name="participantId" id="3" type="int32"/>
     </sbe:message>
 
+    <sbe:message name="TwoPersonControlSet" id="120" sinceVersion="23" description="Private">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="on" id="3" type="uint8"/>
+    </sbe:message>
+
+    <sbe:message name="ProposalEnded" id="121" sinceVersion="23" description="Private: the command before it has confirmed or dropped a proposal">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="proposalId" id="3" type="int64" description="the resultId of the AdminReport that answered its proposer with NOT_PERMITTED"/>
+        <field name="proposerId" id="4" type="int32"/>
+        <field name="confirmed" id="5" type="uint8"/>
+    </sbe:message>
+
     <sbe:message name="ParticipantDisabled" id="75" sinceVersion="3" description="Private">
         <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
         <field name="timeNs" id="2" type="int64" description="log time"/>

@@ -254,6 +254,20 @@
         </group>
     </sbe:message>
 
+    <sbe:message name="ProposalQuery" id="120" sinceVersion="23" description="Of staff; answered by ProposalReply">
+        <field name="correlationId" id="1" type="int64"/>
+        <field name="afterId" id="2" type="int64" description="page cursor; 0 first"/>
+    </sbe:message>
+
+    <sbe:message name="ProposalReply" id="121" sinceVersion="23" description="The next command that waits for a second person, of those that the asker may send">
+        <field name="correlationId" id="1" type="int64"/>
+        <field name="proposalId" id="2" type="int64" description="0 where none is left"/>
+        <field name="expireTimeNs" id="3" type="int64"/>
+        <field name="proposerId" id="4" type="int32"/>
+        <field name="controlOn" id="5" type="uint8"/>
+        <data name="command" id="6" type="varBytes" description="a message of the admin schema, with its header"/>
+    </sbe:message>
+
     <sbe:message name="CalendarQuery" id="22" description="Answered by CalendarReply">
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
         <field name="groupId" id="2" type="int32" description="0..255"/>

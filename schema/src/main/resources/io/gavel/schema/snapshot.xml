@@ -125,6 +125,21 @@
         <field name="timeNs" id="1" type="int64" description="when the last of its sessions began or ended"/>
     </sbe:message>
 
+    <sbe:message name="SnapshotLoosening" id="110" sinceVersion="23" description="Only where a safeguard of staff logons was loosened">
+        <field name="timeNs" id="1" type="int64" description="when that last happened"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotTwoPersonControl" id="111" sinceVersion="23" description="Only where it is on">
+        <field name="on" id="1" type="uint8"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotProposal" id="112" sinceVersion="23" description="By ascending id">
+        <field name="proposalId" id="1" type="int64"/>
+        <field name="expireTimeNs" id="2" type="int64"/>
+        <field name="proposerId" id="3" type="int32"/>
+        <data name="command" id="4" type="varBytes"/>
+    </sbe:message>
+
     <sbe:message name="SnapshotAccounts" id="10" description="By ascending id">
         <group name="accounts" id="1" dimensionType="groupSizeEncoding">
             <field name="accountId" id="2" type="int32"/>

@@ -26,6 +26,8 @@ class ComparisonTest
     private static final long FIRST_SEED = Long.getLong("comparison.seed", 1);
     private static final Map<String, String> NOT_SENT = Map.of(
         "NodeNotice", "only a node sends it, about its own disk and heap",
+        "SetTwoPersonControl", "each shard has its own proposals: see the sandbox's TwoPersonControlTest",
+        "DropProposal", "the same",
         "CommandBatch", "the leader makes it of other commands");
     private static final Map<String, String> NEVER_ACCEPTED = Map.of(
         "ActivateBehaviour", "the venues have the newest behaviour: see ShardUpgradeTest",

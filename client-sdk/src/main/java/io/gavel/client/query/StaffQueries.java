@@ -1,16 +1,21 @@
 package io.gavel.client.query;
 
+import io.gavel.client.Proposal;
+import io.gavel.client.Proposals;
 import io.gavel.client.Staff;
 import io.gavel.client.StaffLogon;
+import io.gavel.schema.ProposalQueryEncoder;
+import io.gavel.schema.ProposalReplyDecoder;
 import io.gavel.schema.StaffQueryEncoder;
 import io.gavel.schema.StaffReplyDecoder;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
 import static io.gavel.client.transport.Message.message;
 
-/** The question on how staff log on. */
+/** The questions on how staff log on, and on what waits for a second person. */
 public final class StaffQueries
 {
     private StaffQueries()
@@ -33,6 +38,30 @@ public final class StaffQueries
             },
             (pages) -> new Staff(
                 pages.get(0).isDemanded(), pages.stream().flatMap((page) -> page.logons().stream()).toList()));
+    }
+
+    /** Of one shard. Each page has one proposal, and the last has none. */
+    public static Query<?, ?, Proposals> proposals()
+    {
+        return new Query<ProposalReplyDecoder, Proposals, Proposals>("the query for the proposals", 0,
+            (id, after) -> message(new ProposalQueryEncoder()).correlationId(id).afterId(after),
+            new ProposalReplyDecoder(),
+            (reply, instruments, pages) ->
+            {
+                pages.add(new Proposals(
+                    reply.controlOn() == 1, reply.proposalId() == 0 ? List.of() : List.of(proposal(reply))));
+                return reply.proposalId();
+            },
+            (pages) -> new Proposals(
+                pages.get(0).isControlOn(), pages.stream().flatMap((page) -> page.waiting().stream()).toList()));
+    }
+
+    private static Proposal proposal(final ProposalReplyDecoder reply)
+    {
+        final byte[] command = new byte[Math.min(reply.commandLength(), reply.buffer().capacity())];
+        reply.getCommand(command, 0, command.length);
+        return new Proposal(
+            reply.proposalId(), reply.proposerId(), Instant.EPOCH.plusNanos(reply.expireTimeNs()), command);
     }
 
     private static StaffLogon logon(final StaffReplyDecoder.LogonsDecoder row)

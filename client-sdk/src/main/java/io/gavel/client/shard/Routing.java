@@ -45,7 +45,7 @@ public final class Routing
         AdminCommand.DISABLE_PARTICIPANT, AdminCommand.SET_ROLE, AdminCommand.SET_PASSWORD,
         AdminCommand.SET_LOGON, AdminCommand.SET_STAFF_DEMAND, AdminCommand.SET_FACTOR,
         AdminCommand.DELIST_INSTRUMENT, AdminCommand.SET_TICK_AND_LOT, AdminCommand.REVOKE_API_KEY,
-        AdminCommand.SET_LEASE);
+        AdminCommand.SET_LEASE, AdminCommand.SET_TWO_PERSON_CONTROL);
 
     private static final Set<AdminCommand> PAYMENTS = EnumSet.of(AdminCommand.ADJUST_BALANCE, AdminCommand.TRANSFER,
         AdminCommand.PAY_DIVIDEND, AdminCommand.SETTLE_DEBT, AdminCommand.BUST_TRADE, AdminCommand.CORRECT_TRADE);

@@ -5,17 +5,25 @@ import io.gavel.engine.participant.StaffLogons;
 
 import java.util.concurrent.TimeUnit;
 
-/** Whether an emergency logon is in use, noted by the service's thread and read by any. */
+/**
+ * Whether an emergency logon is in use, or a safeguard of staff logons was loosened. The service's thread notes that,
+ * and any reads it.
+ */
 public final class EmergencyFigures
 {
     // No command ends the alert, as whoever has raised it could send that too.
     private static final long ALERT_NS = TimeUnit.HOURS.toNanos(1);
 
     private volatile long alertUntilNs;
+    private volatile long loosenedUntilNs;
 
     public void look(final Venue venue)
     {
         final StaffLogons staff = venue.participants().staff();
+        if (0 != staff.loosenedNs)
+        {
+            loosenedUntilNs = staff.loosenedNs + ALERT_NS;
+        }
         if (0 != staff.emergencyNs)
         {
             boolean isOpen = false;
@@ -31,5 +39,11 @@ public final class EmergencyFigures
     public boolean isInUse(final long nowNs)
     {
         return nowNs < alertUntilNs;
+    }
+
+    /** Whether there was a reset, an exemption or the end of a demand in the hour before this time of the venue. */
+    public boolean wasLoosened(final long nowNs)
+    {
+        return nowNs < loosenedUntilNs;
     }
 }

@@ -20,6 +20,7 @@ import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.order.Trading;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.Proposals.Proposal;
 import io.gavel.engine.session.Answer;
 import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.InboundMessage;
@@ -31,6 +32,7 @@ import io.gavel.schema.*;
 import io.gavel.schema.SetLeaseDecoder;
 import io.gavel.schema.SkipIdsDecoder;
 import io.gavel.venue.AdminCommand;
+import io.gavel.venue.Feature;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
@@ -52,6 +54,7 @@ public final class AdminAdapter
     private final PhaseCommands phases;
     private final ParticipantCommands participants;
     private final StaffCommands staff;
+    private final TwoPersonControl twoPersons;
     private final KeyCommands keys;
     private final AccountCommands accounts;
     private final OnboardingCommands onboarding;
@@ -89,6 +92,7 @@ public final class AdminAdapter
         keys = new KeyCommands(context);
         participants = new ParticipantCommands(context, output, connections, keys, massCancels);
         staff = new StaffCommands(context, output, connections, participants);
+        twoPersons = new TwoPersonControl(context);
         accounts = new AccountCommands(context, massCancels);
         onboarding = new OnboardingCommands(context, participants, keys, accounts);
         limits = new LimitCommands(context, capacity);
@@ -126,12 +130,35 @@ public final class AdminAdapter
             context.answer(0, refusal);
             return;
         }
+        if (!twoPersons.takesTwo(message, participant))
+        {
+            execute(message, participant);
+            return;
+        }
+        final Proposal confirmed = twoPersons.confirmOrPropose(message, participant);
+        if (null != confirmed && NONE == execute(message, participant))
+        {
+            twoPersons.end(confirmed, true);
+        }
+    }
+
+    private RejectReason execute(final InboundMessage message, final Participant sender)
+    {
+        final Venue venue = context.venue;
+        final boolean raisesAlert = venue.behaviour().has(Feature.TWO_PERSON_CONTROL) &&
+            new Loosenings(venue.participants()).include(message, sender);
         final RejectReason reason = dispatch(message);
+        if (raisesAlert && NONE == reason)
+        {
+            venue.participants().staff().loosenedNs = venue.timeNs();
+        }
         if (!context.isRepeat())
         {
             shards.onAnswered(message, reason);
         }
         keys.makeRoom();
+
+        return reason;
     }
 
     /** The next slice of a corporate action is due. */
@@ -200,6 +227,8 @@ public final class AdminAdapter
             case SET_FACTOR -> call(staff::onSetFactor, new SetFactorDecoder());
             case ADMIT_STAFF -> call(staff::onAdmit, new AdmitStaffDecoder());
             case SET_STAFF_DEMAND -> call(staff::onDemand, new SetStaffDemandDecoder());
+            case SET_TWO_PERSON_CONTROL -> call(twoPersons::onSet, new SetTwoPersonControlDecoder());
+            case DROP_PROPOSAL -> call(twoPersons::onDrop, new DropProposalDecoder());
             case GRANT_PASS -> call(participants.passes::onGrant, new GrantPassDecoder());
             case ADD_API_KEY -> call(keys::onAddApiKey, new AddApiKeyDecoder());
             case REVOKE_API_KEY -> call(keys::onRevokeApiKey, new RevokeApiKeyDecoder());

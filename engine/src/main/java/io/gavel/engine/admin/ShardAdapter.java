@@ -5,6 +5,7 @@ import io.gavel.engine.OtherClusters;
 import io.gavel.engine.Venue;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.StaffLogons;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;
@@ -121,7 +122,18 @@ public final class ShardAdapter
             case FundsQueryDecoder.TEMPLATE_ID, TotalsQueryDecoder.TEMPLATE_ID -> Permissions.seesAll(role);
             case ShardStepDecoder.TEMPLATE_ID -> mayStep;
             case MergePointDecoder.TEMPLATE_ID, EventsReadDecoder.TEMPLATE_ID -> isOperator || Role.GATEWAY == role;
+            case ApplyCopiesDecoder.TEMPLATE_ID, ReceiveFundsDecoder.TEMPLATE_ID, ReceiveDebtsDecoder.TEMPLATE_ID,
+                ReceiveVolumesDecoder.TEMPLATE_ID -> isOperator && mayCarry(sender);
             default -> isOperator;
         };
+    }
+
+    // A shard believes what a courier brings. So under two-person control only a program may be one.
+    private boolean mayCarry(final Participant sender)
+    {
+        final StaffLogons staff = venue.participants().staff();
+        final boolean isProgram = !staff.isOnePerson(sender) && !staff.isEmergency(sender.participantId());
+
+        return !staff.proposals.isControlOn || isProgram && venue.shards().isSharded();
     }
 }

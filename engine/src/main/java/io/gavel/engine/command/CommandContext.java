@@ -211,6 +211,17 @@ public final class CommandContext
         return isDone;
     }
 
+    /**
+     * Emits AdminReport for a command that waits for a second person. That has no reason of its own, as released event
+     * readers fail on a reason that they don't know.
+     */
+    public void answerWithProposal(final long proposalId)
+    {
+        answer.set(proposalId, venue.eventSeq() + 1, RejectReason.NOT_PERMITTED);
+        reports.admin(connection, participantId, frame.firstField(), frame.templateId(), proposalId,
+            RejectReason.NOT_PERMITTED, why, whyOffset());
+    }
+
     /** What the command was answered with. */
     public RejectReason reason()
     {

@@ -94,12 +94,21 @@ public final class WithdrawalCommands
         if (context.answer(paymentId, NONE != asset ? asset : checkRequest(wanted)))
         {
             // By the day's sum, so that small parts don't get around the approval.
-            final boolean needsApproval = FundingTerms.exceeds(terms(wanted.assetId()).approvalAboveMinor(),
+            final boolean needsApproval = FundingTerms.exceeds(approvalAboveMinor(wanted.assetId()),
                 days.today(context.participantId(), wanted.assetId()).outMinor(), wanted.amountMinor());
             final Payment added = bookings.add(
                 paymentId, wanted, needsApproval ? AWAITING_APPROVAL : REQUESTED, FundingTerms.NONE, "", Place.NONE);
             hold(added);
         }
+    }
+
+    // Under two-person control, an amount passes without approval only where the terms say so.
+    private long approvalAboveMinor(final int assetId)
+    {
+        final long aboveMinor = terms(assetId).approvalAboveMinor();
+        final boolean isControlOn = context.venue.participants().staff().proposals.isControlOn;
+
+        return isControlOn && FundingTerms.NONE == aboveMinor ? 0 : aboveMinor;
     }
 
     private static boolean includesFee(final RequestWithdrawalDecoder command)

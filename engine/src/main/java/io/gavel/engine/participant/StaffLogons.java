@@ -1,5 +1,6 @@
 package io.gavel.engine.participant;
 
+import io.gavel.engine.Limits;
 import io.gavel.engine.SortedKeys;
 import io.gavel.engine.Words;
 import io.gavel.schema.LogonKind;
@@ -29,6 +30,11 @@ public final class StaffLogons
 
     /** When a session of an emergency logon last began or ended: log time, 0 for never. */
     public long emergencyNs;
+
+    /** When a reset, an exemption or the end of a demand last raised the alert: log time, 0 for never. */
+    public long loosenedNs;
+
+    public final Proposals proposals = new Proposals();
 
     // Invariant: both have just those whose rule is not the usual one.
     private final Int2ObjectHashMap<Rule> rules = new Int2ObjectHashMap<>();
@@ -121,6 +127,13 @@ public final class StaffLogons
     public boolean isEmergency(final int participantId)
     {
         return LogonKind.EMERGENCY == rule(participantId).kind;
+    }
+
+    /** Whether a logon of staff is one person's alone. The first operator's password is in the venue's files. */
+    public boolean isOnePerson(final Participant participant)
+    {
+        return isStaff(participant.role()) && Limits.FIRST_OPERATOR_ID != participant.participantId() &&
+            rule(participant.participantId()).isPersonal();
     }
 
     /** Whether his password opens no session. */

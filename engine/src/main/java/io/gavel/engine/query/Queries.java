@@ -170,6 +170,7 @@ public final class Queries
         {
             case SelfQueryDecoder.TEMPLATE_ID -> onSelfQuery();
             case StaffQueryDecoder.TEMPLATE_ID -> onStaffQuery(message.decode(new StaffQueryDecoder()));
+            case ProposalQueryDecoder.TEMPLATE_ID -> onProposalQuery(message.decode(new ProposalQueryDecoder()));
             case EpochQueryDecoder.TEMPLATE_ID -> onEpochQuery();
             case InstrumentQueryDecoder.TEMPLATE_ID -> onInstrumentQuery(message.decode(new InstrumentQueryDecoder()));
             case AssetQueryDecoder.TEMPLATE_ID -> onAssetQuery(message.decode(new AssetQueryDecoder()));
@@ -204,6 +205,17 @@ public final class Queries
             return;
         }
         send(new StaffPage(venue.participants(), isOfConsole).write(query, begin(new StaffReplyEncoder())));
+    }
+
+    private void onProposalQuery(final ProposalQueryDecoder query)
+    {
+        if (!seesAll)
+        {
+            reject(RejectReason.NOT_PERMITTED);
+            return;
+        }
+        send(new ProposalPage(venue.participants().staff().proposals, asker.role(), venue.timeNs())
+            .write(query.afterId(), begin(new ProposalReplyEncoder())));
     }
 
     private void onPaymentQuery(final PaymentQueryDecoder query)

@@ -37,7 +37,7 @@ final class MessageForm
         add(ORDER_ENTRY, Kind.QUERY, 0, new DayRollQueryDecoder(), new FeeTableQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0, new WorthLimitQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0, new ApiKeyLookupDecoder(), new DirectoryQueryDecoder());
-        add(ORDER_ENTRY, Kind.QUERY, 0, new StaffQueryDecoder());
+        add(ORDER_ENTRY, Kind.QUERY, 0, new StaffQueryDecoder(), new ProposalQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0, new CorporateActionQueryDecoder(), new ActionLogQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0,
             new ShardMapQueryDecoder(), new ShardStatusQueryDecoder(), new CopyQueryDecoder(), new ApplyCopiesDecoder(),

@@ -65,7 +65,7 @@ record BacklogShares(CommandContext context)
             case SET_ACCOUNT_STATUS ->
                 AccountStatus.VERIFIED.value() != message.decode(new SetAccountStatusDecoder()).statusRaw();
             case SET_LIMIT, REVOKE_API_KEY, REPORT_IDENTITY_CHECK, DISABLE_PARTICIPANT, SET_ROLE, SET_PASSWORD,
-                SET_LOGON, SET_FACTOR, SET_STAFF_DEMAND, ADMIT_STAFF,
+                SET_LOGON, SET_FACTOR, SET_STAFF_DEMAND, ADMIT_STAFF, SET_TWO_PERSON_CONTROL,
                 DELIST_INSTRUMENT, SET_TICK_AND_LOT, SET_PHASE, SET_CALENDAR, SET_DAY_ROLL, CLOSE_DAY, SET_LEASE,
                 SET_FUNDING_TERMS, SET_REQUIRED_TERMS, SET_WORTH_LIMIT, ADD_SHARD -> true;
             default -> false;

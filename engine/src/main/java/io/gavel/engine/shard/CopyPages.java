@@ -58,6 +58,7 @@ import io.gavel.schema.SetRequiredTermsEncoder;
 import io.gavel.schema.SetRoleEncoder;
 import io.gavel.schema.SetStaffDemandEncoder;
 import io.gavel.schema.SetSwitchEncoder;
+import io.gavel.schema.SetTwoPersonControlEncoder;
 import io.gavel.schema.SetWorthLimitEncoder;
 import io.gavel.schema.SkipIdsEncoder;
 import io.gavel.schema.TakeOverHistoryEncoder;
@@ -609,6 +610,10 @@ final class CopyPages
         if (0 != shards.lease.durationNs)
         {
             begin(new SetLeaseEncoder()).durationNs(shards.lease.durationNs);
+        }
+        if (venue.participants().staff().proposals.isControlOn)
+        {
+            begin(new SetTwoPersonControlEncoder()).on((short)1);
         }
     }
 

@@ -37,6 +37,7 @@ public final class BusinessHash implements SnapshotOutput
                 SnapshotShardDecoder.TEMPLATE_ID, SnapshotPeerDebtsDecoder.TEMPLATE_ID,
                 SnapshotRunsDecoder.TEMPLATE_ID, SnapshotTradeEpochsDecoder.TEMPLATE_ID,
                 SnapshotPassDecoder.TEMPLATE_ID, SnapshotEmergencyDecoder.TEMPLATE_ID,
+                SnapshotLooseningDecoder.TEMPLATE_ID, SnapshotProposalDecoder.TEMPLATE_ID,
                 SnapshotEndDecoder.TEMPLATE_ID ->
             {
             }

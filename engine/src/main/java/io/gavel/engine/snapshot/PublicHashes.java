@@ -16,6 +16,7 @@ import io.gavel.schema.SnapshotOutcomesDecoder;
 import io.gavel.schema.SnapshotParticipantDecoder;
 import io.gavel.schema.SnapshotPassDecoder;
 import io.gavel.schema.SnapshotPaymentTracesDecoder;
+import io.gavel.schema.SnapshotProposalDecoder;
 import io.gavel.schema.SnapshotReportsDecoder;
 import io.gavel.schema.SnapshotSessionDecoder;
 import io.gavel.schema.SnapshotShardsDecoder;
@@ -67,7 +68,7 @@ public final class PublicHashes implements SnapshotOutput
         {
             case SnapshotIdTableDecoder.TEMPLATE_ID, SnapshotClOrdIdsDecoder.TEMPLATE_ID,
                 SnapshotEarlierIdsDecoder.TEMPLATE_ID, SnapshotCopyDecoder.TEMPLATE_ID,
-                SnapshotKeptItemDecoder.TEMPLATE_ID -> true;
+                SnapshotKeptItemDecoder.TEMPLATE_ID, SnapshotProposalDecoder.TEMPLATE_ID -> true;
             default -> false;
         };
     }

@@ -181,6 +181,9 @@ public final class SnapshotLoader
             case SnapshotStaffDemandDecoder.TEMPLATE_ID -> staff.load(read(new SnapshotStaffDemandDecoder()));
             case SnapshotPassDecoder.TEMPLATE_ID -> staff.load(read(new SnapshotPassDecoder()));
             case SnapshotEmergencyDecoder.TEMPLATE_ID -> staff.load(read(new SnapshotEmergencyDecoder()));
+            case SnapshotLooseningDecoder.TEMPLATE_ID -> staff.load(read(new SnapshotLooseningDecoder()));
+            case SnapshotTwoPersonControlDecoder.TEMPLATE_ID -> staff.load(read(new SnapshotTwoPersonControlDecoder()));
+            case SnapshotProposalDecoder.TEMPLATE_ID -> staff.load(read(new SnapshotProposalDecoder()));
             case SnapshotAccountsDecoder.TEMPLATE_ID -> loadAccounts();
             case SnapshotBalancesDecoder.TEMPLATE_ID -> loadBalances();
             case SnapshotInstrumentDecoder.TEMPLATE_ID -> loadInstrument();

@@ -1,6 +1,8 @@
 package io.gavel.engine.snapshot;
 
 import io.gavel.engine.participant.Participants;
+import io.gavel.engine.participant.Proposals;
+import io.gavel.engine.participant.Proposals.Proposal;
 import io.gavel.engine.participant.StaffLogons;
 import io.gavel.engine.participant.StaffLogons.Pass;
 import io.gavel.engine.participant.StaffLogons.Rule;
@@ -8,10 +10,16 @@ import io.gavel.schema.SnapshotEmergencyDecoder;
 import io.gavel.schema.SnapshotEmergencyEncoder;
 import io.gavel.schema.SnapshotLogonDecoder;
 import io.gavel.schema.SnapshotLogonEncoder;
+import io.gavel.schema.SnapshotLooseningDecoder;
+import io.gavel.schema.SnapshotLooseningEncoder;
 import io.gavel.schema.SnapshotPassDecoder;
 import io.gavel.schema.SnapshotPassEncoder;
+import io.gavel.schema.SnapshotProposalDecoder;
+import io.gavel.schema.SnapshotProposalEncoder;
 import io.gavel.schema.SnapshotStaffDemandDecoder;
 import io.gavel.schema.SnapshotStaffDemandEncoder;
+import io.gavel.schema.SnapshotTwoPersonControlDecoder;
+import io.gavel.schema.SnapshotTwoPersonControlEncoder;
 
 /** Writes and loads how staff log on. A venue that uses only passwords has no such record. */
 record StaffRecords(StaffLogons staff)
@@ -35,6 +43,34 @@ record StaffRecords(StaffLogons staff)
         {
             writer.send(writer.begin(new SnapshotEmergencyEncoder()).timeNs(staff.emergencyNs));
         }
+        if (0 != staff.loosenedNs)
+        {
+            writer.send(writer.begin(new SnapshotLooseningEncoder()).timeNs(staff.loosenedNs));
+        }
+        if (staff.proposals.isControlOn)
+        {
+            writer.send(writer.begin(new SnapshotTwoPersonControlEncoder()).on((short)1));
+        }
+        staff.proposals.all.forEach((each) -> writer.send(writer.begin(new SnapshotProposalEncoder())
+            .proposalId(each.id()).proposerId(each.proposerId()).expireTimeNs(each.expireTimeNs())
+            .putCommand(each.command(), 0, each.command().length)));
+    }
+
+    void load(final SnapshotLooseningDecoder from)
+    {
+        staff.loosenedNs = from.timeNs();
+    }
+
+    void load(final SnapshotTwoPersonControlDecoder from)
+    {
+        staff.proposals.isControlOn = 1 == from.on();
+    }
+
+    void load(final SnapshotProposalDecoder from)
+    {
+        final byte[] command = new byte[Math.min(from.commandLength(), Proposals.COMMAND_BYTES_MAX)];
+        from.getCommand(command, 0, command.length);
+        staff.proposals.all.add(new Proposal(from.proposalId(), from.proposerId(), from.expireTimeNs(), command));
     }
 
     void load(final SnapshotLogonDecoder from)

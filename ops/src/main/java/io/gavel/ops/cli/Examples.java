@@ -170,6 +170,10 @@ public final class Examples
         staff logon sealed EMERGENCY --why "password is in the safe"
         staff demand on --why "security policy"
         staff reset-factor rita --why "lost her phone"
+        staff two-person on --participant olga --why "going live"
+        proposal list --participant rita
+        proposal confirm 4200 --participant rita --why "checked the statement"
+        proposal drop 4200 --participant rita --why "wrong account"
         participant lei bob 529900T8BM49AURSDO55 --why "from the membership form"
         participant require bob capacity client executor --why "rule 4.2"
         participant terms

@@ -2,6 +2,7 @@ package io.gavel.ops.clientgateway;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.AdminReport;
 import io.gavel.client.ApiKey;
 import io.gavel.client.GavelClient;
 import io.gavel.format.UncheckedIo;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
@@ -161,10 +163,16 @@ public final class KeyCommand extends CommandGroup
                 }
                 final NewKey plain = make(material, ownerId(client));
                 final NewKey made = mayWithdraw ? plain.withdrawing() : plain;
-                AdminReports.resultOf(client.addApiKey(made.key()));
+                final CompletableFuture<AdminReport> answer = client.addApiKey(made.key());
+                // A key that waits for a second person is of no use without its secret.
+                if (VenueOptions.await(answer).proposalId() == 0)
+                {
+                    AdminReports.accepted(answer);
+                }
                 output.print(document(made.key()).put("secret", made.secret()), "API key  " + made.key().keyId() +
                     (made.secret() == null ? "" :
                     "\nsecret   " + made.secret() + "\nKeep the secret now: it is not shown again."));
+                AdminReports.accepted(answer);
                 return 0;
             }
         }

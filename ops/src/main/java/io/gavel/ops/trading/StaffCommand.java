@@ -23,6 +23,7 @@ import picocli.CommandLine.Parameters;
     description = "Demand a second factor or single sign-on of staff, and say who is exempt.",
     subcommands = {
         StaffCommand.ListAll.class, StaffCommand.Logon.class, StaffCommand.Demand.class, StaffCommand.ResetFactor.class,
+        ProposalCommand.Control.class,
     })
 public final class StaffCommand extends CommandGroup
 {

@@ -18,6 +18,11 @@ public final class AdminReports
     public static AdminReport accepted(final CompletableFuture<AdminReport> answer) throws InterruptedException
     {
         final AdminReport report = VenueOptions.await(answer);
+        if (report.proposalId() != 0)
+        {
+            throw new CommandFailure("not done yet: it waits for a second person, who runs ./gavel proposal confirm " +
+                report.proposalId() + " --participant NAME --why TEXT, or confirms it in the console");
+        }
         if (report.isRejected())
         {
             throw new CommandFailure(Rejections.sentence(report.rejectReason()));

@@ -98,6 +98,7 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
             NetworkFindings.idleNodes(sample), members(sample), divergence(sample), NetworkFindings.stalls(sample),
             leadership(sample), slowDisks(sample),
             CapacityFindings.refusals(sample), emergency(sample), deadNodes(sample), CapacityFindings.warnings(sample),
+            loosenedLogons(sample),
             FundingFindings.of(sample), ClockFindings.of(sample),
             disks(sample), overrunNodes(sample), lags(sample), retention(sample), followerKeys(sample),
             consumers(sample), gateways(sample), masterKey(sample), groups(sample), errors(sample),
@@ -182,6 +183,16 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
                 "An emergency logon has a session, or had one in the last hour.",
                 "Find out who used it, and change its password. " +
                 "See docs/operating/runbooks.md#the-emergency-logon-was-used."));
+    }
+
+    private static Stream<Verdict> loosenedLogons(final Sample sample)
+    {
+        return reachable(sample).filter(node -> node.status().document().path("staffLogonLoosened").asBoolean())
+            .limit(1).map(node -> warning("A safeguard of staff logons was loosened.",
+                "In the last hour, somebody has reset a colleague's password or second factor, exempted a logon, " +
+                "or ended the demand or two-person control.",
+                "Read the audit trail, and ask those whom it names. " +
+                "See docs/operating/runbooks.md#a-safeguard-of-staff-logons-was-loosened."));
     }
 
     private static Stream<Verdict> deadNodes(final Sample sample)

@@ -165,6 +165,7 @@ public final class Console implements Monitored, AutoCloseable
         final Reports reports = isOfFile ?
             Reports.at(settings.venue.reports()).withShards(settings.venue.shardReports()) : settings.reports;
         views.add(new PaymentsView(reports));
+        views.add(new ProposalsView());
         views.add(new FeesView());
         views.add(new ReportsView(reports, overview));
         views.add(new ClusterView(overview, settings));

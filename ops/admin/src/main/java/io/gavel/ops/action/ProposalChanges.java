@@ -1,0 +1,86 @@
+package io.gavel.ops.action;
+
+import io.gavel.client.GavelClient;
+import io.gavel.client.Proposal;
+import io.gavel.client.Proposals;
+import io.gavel.ops.action.Change.Outcome;
+import io.gavel.ops.cli.Behaviours;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.venue.Feature;
+import io.gavel.venue.SchemaVersion;
+
+import java.util.List;
+
+/** What staff do under two-person control. */
+public final class ProposalChanges
+{
+    /** The schema version that brings it. */
+    public static final int VERSION = SchemaVersion.numberOf(Feature.TWO_PERSON_CONTROL.behaviour());
+
+    private ProposalChanges()
+    {
+    }
+
+    /** Refuses a venue whose behaviour has no such control. */
+    public static Proposals list(final GavelClient client) throws InterruptedException
+    {
+        Behaviours.require(client, VERSION, "two-person control");
+        return VenueOptions.await(client.operator().proposals().list());
+    }
+
+    public static Proposal find(final GavelClient client, final long proposalId) throws InterruptedException
+    {
+        return list(client).waiting().stream().filter(each -> each.proposalId() == proposalId).findAny()
+            .orElseThrow(() -> new CommandFailure("no proposal " + proposalId + " waits for you: it was confirmed or " +
+                "dropped, is over a day old, or needs an operator. See ./gavel proposal list"));
+    }
+
+    public static Change control(final boolean isOn)
+    {
+        final String state = isOn ? "on" : "off";
+        final String reach = isOn ?
+            "Whatever moves money or gives access will take two people. With only two operators, neither can " +
+            "reset the other's password or second factor, so have three." :
+            "One operator will be able to pay out alone.";
+        return new Change("Two-person control will be " + state + ", once two operators have said so.", List.of(reach),
+            actor ->
+            {
+                Behaviours.require(actor.client(), VERSION, "two-person control");
+                actor.send(operator -> operator.proposals().setControl(isOn));
+                return new Outcome(Output.object().put("twoPersonControl", isOn), "two-person control is " + state);
+            });
+    }
+
+    /** It asks the venue what the proposal's ids stand for. */
+    public static Change confirm(final GavelClient client, final Proposal proposal) throws InterruptedException
+    {
+        final ProposalText text = new ProposalText(client);
+        final String what = text.what(proposal);
+        final String proposer = text.proposer(proposal);
+        return new Change("This will be carried out: " + what + ".",
+            List.of("It was proposed by " + proposer + ", whose reason is: " + text.why(proposal) + "."), actor ->
+            {
+                if (proposal.proposerId() == actor.client().participantId())
+                {
+                    throw new CommandFailure("you have proposed it yourself, so another person must confirm it");
+                }
+                final long resultId = actor.send(operator -> operator.proposals().confirm(proposal));
+                return new Outcome(Output.object().put("proposalId", proposal.proposalId()).put("proposer", proposer)
+                    .put("command", what).put("resultId", resultId),
+                    "the proposal " + proposal.proposalId() + " of " + proposer + " is carried out: " + what);
+            });
+    }
+
+    public static Change drop(final long proposalId)
+    {
+        return new Change("Nobody will be able to confirm proposal " + proposalId + ".", List.of(), actor ->
+        {
+            find(actor.client(), proposalId);
+            actor.send(operator -> operator.proposals().drop(proposalId));
+            return new Outcome(Output.object().put("proposalId", proposalId).put("dropped", true),
+                "the proposal " + proposalId + " is dropped");
+        });
+    }
+}
