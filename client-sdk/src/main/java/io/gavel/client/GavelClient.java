@@ -818,10 +818,7 @@ public final class GavelClient implements AutoCloseable
      */
     public CommandFuture<AdminReport> addApiKey(final ApiKey key)
     {
-        return submit(message(new AddApiKeyEncoder()).keyId(key.keyId()).participantId(key.participantId())
-            .kind(key.kind()).rights(key.rights()).expireTimeNs(key.expireTimeNs()).addresses(key.addresses())
-            .putCredential(AdminChecks.credential(key), 0, ApiKey.CREDENTIAL_LENGTH)
-            .mayWithdraw(Message.flag(key.mayWithdraw())).why(GavelOperator.UNSPECIFIED), null);
+        return submit(GavelOperator.keyCommand(key).why(GavelOperator.UNSPECIFIED), null);
     }
 
     /** Revokes an API key for good; one that is not there, or not one's own, is rejected as {@code ALREADY_SO}. */

@@ -3,6 +3,7 @@ package io.gavel.client;
 import io.gavel.client.query.Queries;
 import io.gavel.client.transport.Message;
 import io.gavel.schema.*;
+import io.gavel.schema.AddApiKeyEncoder;
 import io.gavel.schema.LiftLeaseEncoder;
 import io.gavel.schema.SetCapacityEncoder;
 import io.gavel.schema.SetStrictEncoder;
@@ -447,6 +448,27 @@ public final class GavelOperator
     public CompletableFuture<AdminReport> closeDay()
     {
         return submit(message(new CloseDayEncoder()).why(why));
+    }
+
+    /** As {@link OnboardingDesk#onboard}, with this operator's reason. */
+    public CompletableFuture<AdminReport> onboard(final String name, final ApiKey key)
+    {
+        return submit(OnboardingDesk.command(name, key).why(why));
+    }
+
+    /** As {@link GavelClient#addApiKey}, with this operator's reason. */
+    public CompletableFuture<AdminReport> addApiKey(final ApiKey key)
+    {
+        return submit(keyCommand(key).why(why));
+    }
+
+    /** Without its reason. */
+    static AddApiKeyEncoder keyCommand(final ApiKey key)
+    {
+        return message(new AddApiKeyEncoder()).keyId(key.keyId()).participantId(key.participantId())
+            .kind(key.kind()).rights(key.rights()).expireTimeNs(key.expireTimeNs()).addresses(key.addresses())
+            .putCredential(AdminChecks.credential(key), 0, ApiKey.CREDENTIAL_LENGTH)
+            .mayWithdraw(Message.flag(key.mayWithdraw()));
     }
 
     /** Revokes anybody's API key for good. */

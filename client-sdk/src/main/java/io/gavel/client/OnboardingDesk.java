@@ -35,17 +35,23 @@ public final class OnboardingDesk
      */
     public CommandFuture<AdminReport> onboard(final String name, final ApiKey key)
     {
+        return client.submit(command(name, key).why("sign-up"), null);
+    }
+
+    /** Without its reason. */
+    static OnboardTraderEncoder command(final String name, final ApiKey key)
+    {
         final byte[] salt = new byte[OnboardTraderEncoder.saltLength()];
         final byte[] serverKey = new byte[OnboardTraderEncoder.serverKeyLength()];
         RANDOM.nextBytes(salt);
         RANDOM.nextBytes(serverKey);
 
-        return client.submit(message(new OnboardTraderEncoder()).name(AdminChecks.name("name", name))
+        return message(new OnboardTraderEncoder()).name(AdminChecks.name("name", name))
             .putSalt(salt, 0, salt.length).putServerKey(serverKey, 0, serverKey.length)
             .keyId(AdminChecks.name("keyId", key.keyId())).kind(key.kind()).rights(key.rights())
             .expireTimeNs(key.expireTimeNs()).addresses(key.addresses())
             .putCredential(AdminChecks.credential(key), 0, ApiKey.CREDENTIAL_LENGTH)
-            .mayWithdraw(flag(key.mayWithdraw())).why("sign-up"), null);
+            .mayWithdraw(flag(key.mayWithdraw()));
     }
 
     /** The trader whom an accepted {@link #onboard} names. */
