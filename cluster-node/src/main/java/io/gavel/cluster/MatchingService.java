@@ -420,6 +420,7 @@ final class MatchingService implements NodeService
                 figures.tables().sample(System.nanoTime());
             }
             figures.capacity().look(exchange.venue());
+            figures.kills().look(exchange.venue().killSwitches(), System.nanoTime());
             figures.shards().look(exchange.venue());
             figures.funding().look(exchange.venue());
             figures.emergency().look(exchange.venue());

@@ -8,6 +8,7 @@ import io.gavel.cluster.metrics.CommandTimes;
 import io.gavel.cluster.metrics.EmergencyFigures;
 import io.gavel.cluster.metrics.FundingFigures;
 import io.gavel.cluster.metrics.Hops;
+import io.gavel.cluster.metrics.KillFigures;
 import io.gavel.cluster.metrics.ShardFigures;
 import io.gavel.cluster.metrics.TableUse;
 import io.gavel.cluster.warmup.WarmUp;
@@ -41,6 +42,7 @@ final class NodeStats
     private final CommandCounts results = new CommandCounts();
     private final TableUse tables = new TableUse();
     private final CapacityUse capacity = new CapacityUse();
+    private final KillFigures kills = new KillFigures();
     private final ShardFigures shards = new ShardFigures();
     private final FundingFigures funding = new FundingFigures();
     private final EmergencyFigures emergency = new EmergencyFigures();
@@ -149,6 +151,11 @@ final class NodeStats
     CapacityUse capacity()
     {
         return capacity;
+    }
+
+    KillFigures kills()
+    {
+        return kills;
     }
 
     FundingFigures funding()

@@ -191,6 +191,7 @@ final class NodeStatus implements AutoCloseable
         figures.snapshotTimes().appendTo(json);
         figures.startTimes().appendTo(json);
         figures.warmUp().appendTo(json);
+        figures.kills().appendTo(json);
         figures.shards().appendTo(json);
         json.put("emergencyLogon", figures.emergency().isInUse(figures.logClock().timeNs()));
         figures.funding().appendTo(json);
