@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.ApiKey;
 import io.gavel.client.GavelClient;
 import io.gavel.format.UncheckedIo;
+import io.gavel.ops.action.KeyChanges;
 import io.gavel.ops.cli.AdminReports;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.Errors;
@@ -16,13 +16,11 @@ import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.ops.venue.NodeStatus;
 import io.gavel.schema.KeyRights;
 import io.gavel.settings.Settings;
 import io.gavel.text.TextFile;
 import io.gavel.trading.keys.NewKey;
 import io.gavel.venue.EnumNames;
-import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -38,6 +36,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+
+import static io.gavel.ops.action.KeyChanges.document;
+import static io.gavel.ops.action.KeyChanges.expireTime;
 
 /** The API keys by which client gateways know a trader's programs. */
 @Command(
@@ -55,25 +56,6 @@ public final class KeyCommand extends CommandGroup
     enum Rights
     {
         READ, TRADE
-    }
-
-    private static ObjectNode document(final ApiKey key)
-    {
-        final ObjectNode document = Output.object().put("apiKey", key.keyId())
-            .put("participantId", key.participantId()).put("kind", EnumNames.of(key.kind()))
-            .put("rights", EnumNames.of(key.rights())).put("mayWithdraw", key.mayWithdraw())
-            .put("expireTime", expireTime(key));
-        final ArrayNode addresses = document.putArray("addresses");
-        if (!key.addresses().isEmpty())
-        {
-            List.of(key.addresses().split(",")).forEach(addresses::add);
-        }
-        return document;
-    }
-
-    private static String expireTime(final ApiKey key)
-    {
-        return key.expireTimeNs() == 0 ? null : Instant.EPOCH.plusNanos(key.expireTimeNs()).toString();
     }
 
     /** A command on a trader's own keys, or an operator's on those of anybody. */
@@ -155,14 +137,11 @@ public final class KeyCommand extends CommandGroup
                 sealingKey != null ? sealingKey : askSealingKey();
             try (GavelClient client = connect())
             {
-                if (mayWithdraw)
-                {
-                    Behaviours.require(client, SchemaVersion.FUNDING, "the right to withdraw");
-                }
                 final NewKey plain = make(material, ownerId(client));
                 final NewKey made = mayWithdraw ? plain.withdrawing() : plain;
-                AdminReports.resultOf(client.addApiKey(made.key()));
-                output.print(document(made.key()).put("secret", made.secret()), "API key  " + made.key().keyId() +
+                final ObjectNode document = KeyChanges.add("participant " + made.key().participantId(), made.key())
+                    .make(client, client.operator(), AdminReports::resultOf).document();
+                output.print(document.put("secret", made.secret()), "API key  " + made.key().keyId() +
                     (made.secret() == null ? "" :
                     "\nsecret   " + made.secret() + "\nKeep the secret now: it is not shown again."));
                 return 0;
@@ -193,20 +172,10 @@ public final class KeyCommand extends CommandGroup
                 throw output.wrongArgument("name the client gateway by --url https://host:port, or give --sealing-key");
             }
             final SSLContext trust = url == null ? venue.trust(output) : null;
-            for (final URI each : Stream.concat(Stream.of(gateway),
-                url == null ? venue.venue(output).otherGroups().stream() : Stream.empty()).toList())
-            {
-                // A file that names a certificate to trust is of gateways that serve TLS on the same port.
-                final URI asked = trust == null ? each : URI.create(each.toString().replaceFirst("^http:", "https:"));
-                final Optional<String> key = NodeStatus.json(asked.resolve("/v1/sealing-key"), trust)
-                    .map(answer -> answer.path("sealingKey").textValue());
-                if (key.isPresent())
-                {
-                    return key.get();
-                }
-            }
-            throw new CommandFailure("no sealing key from " + gateway +
-                ": see that a client gateway runs there and its certificate is trusted, or give --sealing-key");
+            final List<URI> others = url == null ? venue.venue(output).otherGroups() : List.of();
+            return KeyChanges.sealingKey(Stream.concat(Stream.of(gateway), others.stream()).toList(), trust)
+                .orElseThrow(() -> new CommandFailure("no sealing key from " + gateway +
+                ": see that a client gateway runs there and its certificate is trusted, or give --sealing-key"));
         }
     }
 

@@ -3,6 +3,7 @@ package io.gavel.ops.funding;
 import io.gavel.client.FundedAsset;
 import io.gavel.client.FundingDesk;
 import io.gavel.client.GavelClient;
+import io.gavel.ops.action.FundingTermsChanges;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
@@ -13,7 +14,6 @@ import io.gavel.schema.Role;
 import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Money that comes in and goes out through a custodian. */
@@ -47,17 +47,10 @@ public final class FundingCommand extends CommandGroup
         return client.funding();
     }
 
-    /** Nothing where the asset has no terms. */
-    static Optional<FundedAsset> funded(final GavelClient client, final String symbol) throws InterruptedException
-    {
-        return VenueOptions.await(desk(client).assets()).stream()
-            .filter(each -> each.asset().symbol().equals(symbol)).findAny();
-    }
-
-    /** The same, but it refuses an asset without terms. */
+    /** It refuses an asset without terms. */
     static FundedAsset requireFunded(final GavelClient client, final String symbol) throws InterruptedException
     {
-        return funded(client, symbol)
+        return FundingTermsChanges.funded(client, symbol)
             .orElseThrow(() -> new CommandFailure(symbol + " has no funding terms: see ./gavel funding terms"));
     }
 

@@ -6,26 +6,27 @@ import io.gavel.client.FundedAsset;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
+import io.gavel.ops.action.FundingTermsChanges;
 import io.gavel.ops.action.FundingTexts;
-import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.QueryCommand;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.venue.Asset;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.TypeConversionException;
 
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
+import static io.gavel.ops.action.FundingTermsChanges.document;
+import static io.gavel.ops.action.FundingTermsChanges.limit;
+import static io.gavel.ops.action.FundingTermsChanges.plain;
+import static io.gavel.ops.action.FundingTermsChanges.waitingTime;
 import static io.gavel.ops.action.FundingTexts.NONE;
 
 /** Who pays each asset in and out, and what holds for its withdrawals. */
@@ -33,25 +34,6 @@ final class TermsCommands
 {
     private TermsCommands()
     {
-    }
-
-    private static ObjectNode document(final FundedAsset funded, final Map<Integer, String> names)
-    {
-        final FundingTerms terms = funded.terms();
-        return Output.object().put("asset", terms.asset())
-            .put("custodianId", terms.custodianId() < 0 ? null : terms.custodianId())
-            .put("custodian", names.get(terms.custodianId())).put("minimum", plain(terms.minimum()))
-            .put("fee", plain(terms.fee())).put("dayLimit", plain(terms.dayLimit()))
-            .put("approvalAbove", plain(terms.approvalAbove()))
-            .put("destinationWait", FundingTexts.of(terms.destinationWait()))
-            .put("custodianDayLimit", plain(terms.custodianDayLimit())).put("unreconciled", funded.isUnreconciled())
-            .put("awaitsStaff", funded.awaitsStaff()).put("awaitsCustodian", funded.awaitsCustodian())
-            .put("assetVersion", funded.assetVersion() == 0 ? null : funded.assetVersion());
-    }
-
-    private static String plain(final BigDecimal amount)
-    {
-        return amount == null ? null : amount.toPlainString();
     }
 
     @Command(name = "set", description = "Give an asset a custodian and terms. What you leave out stays as it is.")
@@ -96,31 +78,15 @@ final class TermsCommands
         {
             return new FundingTerms(asset, custodianId, Objects.requireNonNullElse(minimum, now.minimum()),
                 Objects.requireNonNullElse(fee, now.fee()), limit("--day-limit", dayLimit, now.dayLimit()),
-                limit("--approval-above", approvalAbove, now.approvalAbove()), waitingTime(now.destinationWait()),
+                limit("--approval-above", approvalAbove, now.approvalAbove()),
+                waitingTime("--destination-wait", destinationWait, now.destinationWait()),
                 limit("--custodian-day-limit", custodianDayLimit, now.custodianDayLimit()));
-        }
-
-        private static BigDecimal limit(final String option, final String text, final BigDecimal otherwise)
-        {
-            return text == null ? otherwise : NONE.equalsIgnoreCase(text) ? null : Asset.decimal(text, option);
-        }
-
-        private Duration waitingTime(final Duration otherwise)
-        {
-            try
-            {
-                return destinationWait == null ? otherwise : FundingTexts.waitingTime(destinationWait);
-            }
-            catch (final TypeConversionException e)
-            {
-                throw new IllegalArgumentException("--destination-wait " + e.getMessage(), e);
-            }
         }
 
         @Override
         protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
         {
-            final Optional<FundingTerms> known = FundingCommand.funded(client, asset).map(FundedAsset::terms);
+            final Optional<FundingTerms> known = FundingTermsChanges.funded(client, asset).map(FundedAsset::terms);
             if (known.isEmpty() && custodian == null)
             {
                 throw output.wrongArgument(asset + " has no funding terms yet: name its --custodian");
@@ -128,13 +94,8 @@ final class TermsCommands
             final FundingTerms now = known.orElse(FundingTexts.defaults(asset));
             final int custodianId = custodian == null ? now.custodianId() : NONE.equalsIgnoreCase(custodian) ?
                 GavelOperator.NO_PARTICIPANT : Participants.idOf(client, custodian, output, "--custodian");
-            AdminReports.accepted(client.funding().because(operator.why()).setTerms(changed(now, custodianId)));
-            final FundedAsset funded = FundingCommand.funded(client, asset).orElseThrow();
-            final Map<Integer, String> names = Participants.names(client);
-            done(document(funded, names),
-                asset + ": " + FundingTexts.of(funded.terms(), names.getOrDefault(custodianId, NONE)) +
-                (funded.isUnreconciled() ? "\nthe venue was restored, so " + FundingTexts.afterRestore(funded) +
-                ": see ./gavel funding review" : ""));
+            FundingTermsChanges.set(changed(now, custodianId), Participants.names(client))
+                .run(client, operator, output);
         }
     }
 

@@ -2,12 +2,12 @@ package io.gavel.ops.market;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
-import io.gavel.client.GavelOperator;
 import io.gavel.client.InstrumentGroup;
 import io.gavel.client.TradingHours;
-import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.action.CalendarChanges;
+import io.gavel.ops.action.Change;
+import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.cli.CommandGroup;
-import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.QueryCommand;
 import io.gavel.ops.cli.Table;
@@ -38,7 +38,7 @@ public final class CalendarCommand extends CommandGroup
         "\"weekdays\": [\"MONDAY\", ...], \"holidays\": [\"2026-12-25\"], \"halfDays\": {\"2026-11-27\": \"13:00\"}}",
         "Only zone has to be there; these times, Monday to Friday, are the defaults."
     })
-    static final class Set extends OperatorCommand
+    static final class Set extends ChangeCommand
     {
         @Parameters(index = "0", paramLabel = "GROUP", description = "0 to 255.")
         private String group;
@@ -53,28 +53,18 @@ public final class CalendarCommand extends CommandGroup
             description = "With --defaults: by whose clock (default: America/New_York).")
         private String zone;
 
-        private int groupId;
-        private TradingHours hours;
-
         @Override
-        protected void check() throws IOException
+        protected Change change() throws IOException
         {
-            groupId = PhaseCommand.groupId(group, output);
+            final int groupId = PhaseCommand.groupId(group, output);
             output.refuseIf(isDefaults == (file != null), "name a FILE, or give --defaults");
             output.refuseIf(zone != null && !isDefaults, "--zone goes with --defaults; a file names its own");
-            hours = isDefaults ? TradingHours.standard(
-                CalendarFile.zone(zone == null ? "America/New_York" : zone, "--zone")) : CalendarFile.read(file);
-        }
-
-        @Override
-        protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
-        {
-            AdminReports.doneEverywhere(operator.day().setCalendar(groupId, hours));
-            done(Output.object().put("groupId", groupId).put("zone", hours.zone().getId())
-                .put("holidays", hours.holidays().size()).put("halfDays", hours.halfDays().size()),
-                "group " + groupId + " trades by the clock of " + hours.zone().getId() + ", " +
-                hours.times().continuous() + " to " + hours.times().closingAuction() + ", with " +
-                hours.holidays().size() + " holidays and " + hours.halfDays().size() + " half days");
+            if (!isDefaults)
+            {
+                return CalendarChanges.set(groupId, CalendarFile.read(file));
+            }
+            return CalendarChanges.set(
+                groupId, TradingHours.standard(CalendarFile.zone(zone == null ? "America/New_York" : zone, "--zone")));
         }
     }
 

@@ -2,14 +2,16 @@ package io.gavel.ops.market;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gavel.client.FeeRates;
 import io.gavel.client.FeeTier;
 import io.gavel.client.FeeTiers;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.LedgerDesk;
+import io.gavel.ops.action.Change;
+import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.FeeChanges;
-import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.action.FeeChanges.Rate;
+import io.gavel.ops.action.Party;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.ListPrinter;
@@ -40,12 +42,9 @@ import java.util.Map;
     })
 public final class FeesCommand extends CommandGroup
 {
-    /** Rates are counted in millionths. */
-    private static final int MILLIONTHS_PER_BPS = 100;
-
     /** Sets rates. */
     @Command(name = "set", description = "Set the rates of a fee class, in basis points of the notional.")
-    static final class Set extends OperatorCommand
+    static final class Set extends ChangeCommand
     {
         @Option(names = "--class", paramLabel = "0..63", defaultValue = "0",
             description = "Of the instruments (default: ${DEFAULT-VALUE}, where an instrument is unless it was moved).")
@@ -68,10 +67,8 @@ public final class FeesCommand extends CommandGroup
         @Option(names = "--auction", required = true, paramLabel = "BPS", description = "Of both in an auction.")
         private BigDecimal auction;
 
-        private FeeRates rates;
-
         @Override
-        protected void check()
+        protected Change change()
         {
             if (maker == null && rebate.signum() == 0)
             {
@@ -82,41 +79,9 @@ public final class FeesCommand extends CommandGroup
             {
                 throw new IllegalArgumentException("--maker " + maker + ": expected 0 or more; see --maker-rebate");
             }
-            rates = new FeeRates(GavelOperator.NO_PARTICIPANT, feeClass, millionths("--maker", maker),
-                millionths("--taker", taker), millionths("--auction", auction), millionths("--maker-rebate", rebate));
-        }
-
-        private static int millionths(final String name, final BigDecimal bps)
-        {
-            try
-            {
-                return bps.multiply(BigDecimal.valueOf(MILLIONTHS_PER_BPS)).intValueExact();
-            }
-            catch (final ArithmeticException e)
-            {
-                throw new IllegalArgumentException(
-                    name + " " + bps.toPlainString() + ": expected basis points with at most two decimals", e);
-            }
-        }
-
-        @Override
-        protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
-        {
-            final boolean hasRebate = rates.makerRebateRate() > 0;
-            if (hasRebate)
-            {
-                Behaviours.require(client, SchemaVersion.FUNDING, "a rebate");
-            }
-            final int participantId = who == null ?
-                GavelOperator.NO_PARTICIPANT : Participants.idOf(client, who, output, "--for");
-            AdminReports.resultOf(operator.ledger().setFees(new FeeRates(participantId, feeClass, rates.makerRate(),
-                rates.takerRate(), rates.auctionRate(), rates.makerRebateRate())));
-            done(Output.object().put("participantId", participantId).put("feeClass", feeClass)
-                .put("makerBps", maker.toPlainString()).put("takerBps", taker.toPlainString())
-                .put("auctionBps", auction.toPlainString()).put("makerRebateBps", rebate.toPlainString()),
-                "fee class " + feeClass + (who == null ? "" : " for " + who) + ": maker " +
-                (hasRebate ? "rebate " + rebate.toPlainString() : maker.toPlainString()) +
-                ", taker " + taker.toPlainString() + ", auction " + auction.toPlainString() + " bps");
+            return FeeChanges.set(who == null ? null : Party.participant(who, output, "--for"), feeClass,
+                new Rate("--maker", maker), new Rate("--maker-rebate", rebate), new Rate("--taker", taker),
+                new Rate("--auction", auction));
         }
     }
 
@@ -141,16 +106,15 @@ public final class FeesCommand extends CommandGroup
 
     /** Says where fees go. */
     @Command(name = "account", description = "Say to which account fees go.")
-    static final class Account extends OperatorCommand
+    static final class Account extends ChangeCommand
     {
         @Parameters(index = "0", paramLabel = "ACCOUNT", description = "The account's id.")
         private long accountId;
 
         @Override
-        protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
+        protected Change change()
         {
-            AdminReports.resultOf(operator.ledger().setFeeAccount(accountId));
-            done(Output.object().put("accountId", accountId), "fees go to account " + accountId);
+            return FeeChanges.account(accountId);
         }
     }
 

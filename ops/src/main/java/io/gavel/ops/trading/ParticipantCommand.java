@@ -11,7 +11,6 @@ import io.gavel.ops.action.Change;
 import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.Party;
 import io.gavel.ops.action.TermsChanges;
-import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
@@ -99,14 +98,8 @@ public final class ParticipantCommand extends CommandGroup
             final char[] password = Secrets.newPassword(newPasswordFile, name, output);
             try (GavelClient client = venue.connectOperator(output))
             {
-                AccessChanges.requireRole(client, role.role());
-                final int ofParticipantId = of == null ?
-                    GavelOperator.NO_PARTICIPANT : Participants.idOf(client, of, output, "--of");
-                final long participantId = AdminReports.resultOf(reason.of(client.operator())
-                    .addParticipant(name, password, role.role(), ofParticipantId));
-                output.print(Output.object().put("participantId", participantId).put("name", name)
-                    .put("role", role.name()).put("ofParticipantId", of == null ? null : ofParticipantId),
-                    "participant " + participantId + " " + name + " may log on");
+                final Party read = of == null ? null : Party.participant(of, output, "--of");
+                AccessChanges.add(name, password, role.role(), read).run(client, reason.of(client.operator()), output);
                 ShardCalls.tellLagging(client, output);
                 return 0;
             }

@@ -1,8 +1,11 @@
 package io.gavel.ops.action;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.AdminReport;
+import io.gavel.client.ApiKey;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
+import io.gavel.client.OnboardingDesk;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.action.Change.Outcome;
 import io.gavel.ops.cli.Behaviours;
@@ -12,12 +15,46 @@ import io.gavel.venue.Roles;
 import io.gavel.venue.SchemaVersion;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** What changes who may log on, and as what. */
 public final class AccessChanges
 {
+    private static final String NAME_STAYS = "The name stays in the venue's log for good.";
+
     private AccessChanges()
     {
+    }
+
+    /** Lets somebody log on. {@code of} is as for {@link #role}. */
+    public static Change add(final String name, final char[] password, final Role role, final Party of)
+    {
+        checkRole(role, of != null);
+        return new Change(name + " will be added as a " + role + ".", List.of(NAME_STAYS), actor ->
+        {
+            requireRole(actor.client(), role);
+            final int ofId = of == null ? GavelOperator.NO_PARTICIPANT : id(of, actor);
+            final long id = actor.send(operator -> operator.addParticipant(name, password, role, ofId));
+            return new Outcome(document((int)id).put("name", name).put("role", role.name())
+                .put("ofParticipantId", of == null ? null : ofId), "participant " + id + " " + name + " may log on");
+        });
+    }
+
+    /** Adds a trader, his account and his first key by one command, as a sign-up service does. */
+    public static Change addTrader(final String name, final ApiKey key)
+    {
+        return new Change("The trader " + name + " will be added, with an account and an API key.",
+            List.of(KeyChanges.rights(key), "The account can't trade or withdraw until it is verified.", NAME_STAYS),
+            actor ->
+        {
+            Behaviours.require(actor.client(), SchemaVersion.FUNDING, "a sign-up");
+            final CompletableFuture<AdminReport> answer = actor.operator().onboard(name, key);
+            actor.answers().resultOf(answer);
+            final long accountId = OnboardingDesk.accountId(answer.join());
+            return new Outcome(document(OnboardingDesk.participantId(answer.join())).put("name", name)
+                .put("accountId", accountId).put("apiKey", key.keyId()), "the trader " + name + " has account " +
+                accountId + " and the key " + key.keyId() + ". The account is PENDING: verify it to let him trade");
+        });
     }
 
     public static Change password(final Party who, final char[] password)

@@ -4,20 +4,17 @@ import io.gavel.client.DayRoll;
 import io.gavel.client.GavelClient;
 import io.gavel.client.InstrumentGroup;
 import io.gavel.client.TradingHours;
+import io.gavel.ops.action.CalendarChanges;
 import io.gavel.ops.action.MarketChanges;
 import io.gavel.ops.apply.Step.Stage;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.yaml.Entry;
 
-import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
-import java.time.format.ResolverStyle;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -28,8 +25,6 @@ import java.util.TreeSet;
 record Days(GavelClient client) implements Part
 {
     private static final String OFF = "off";
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("H:mm[:ss]", Locale.ROOT)
-        .withResolverStyle(ResolverStyle.STRICT);
 
     @Override
     public void plan(final Plan plan) throws InterruptedException
@@ -74,7 +69,7 @@ record Days(GavelClient client) implements Part
     {
         final String[] words = text.split("\\s+", 2);
         return OFF.equalsIgnoreCase(text) ? Optional.empty() :
-            Optional.of(new DayRoll(time(words[0]), ZoneId.of(words.length == 1 ? "" : words[1])));
+            Optional.of(new DayRoll(CalendarChanges.time(words[0]), ZoneId.of(words.length == 1 ? "" : words[1])));
     }
 
     private static String text(final Optional<DayRoll> roll)
@@ -86,7 +81,7 @@ record Days(GavelClient client) implements Part
     {
         final TradingHours.Times times = now.times();
         final SortedMap<LocalDate, LocalTime> halfDays = new TreeMap<>();
-        final Collection<Map.Entry<LocalDate, LocalTime>> pairs = entry.parseEach("halfDays", Days::halfDay,
+        final Collection<Map.Entry<LocalDate, LocalTime>> pairs = entry.parseEach("halfDays", CalendarChanges::halfDay,
             "dates with times, as {2026-11-27: 13:00} or 2026-11-27=13:00", now.halfDays().entrySet());
         pairs.forEach(pair -> halfDays.put(pair.getKey(), pair.getValue()));
         if (halfDays.size() < pairs.size())
@@ -99,26 +94,15 @@ record Days(GavelClient client) implements Part
                 time(entry, "openingAuction", times.openingAuction()), time(entry, "continuous", times.continuous()),
                 time(entry, "closingAuction", times.closingAuction()), time(entry, "postClose", times.postClose()),
                 time(entry, "closed", times.closed())),
-            new HashSet<>(entry.parseEach("weekdays", day -> DayOfWeek.valueOf(day.toUpperCase(Locale.ROOT)),
+            new HashSet<>(entry.parseEach("weekdays", CalendarChanges::weekday,
                 "a day such as MONDAY", now.weekdays())),
             new TreeSet<>(entry.parseEach("holidays", LocalDate::parse, "a date such as 2026-12-25", now.holidays())),
             halfDays);
     }
 
-    private static Map.Entry<LocalDate, LocalTime> halfDay(final String text)
-    {
-        final String[] pair = text.split("=", 2);
-        return Map.entry(LocalDate.parse(pair[0]), time(pair.length == 1 ? "" : pair[1]));
-    }
-
     private static LocalTime time(final Entry entry, final String key, final LocalTime otherwise)
     {
-        return entry.parse(key, Days::time, "a time such as 09:30", otherwise);
-    }
-
-    private static LocalTime time(final String text)
-    {
-        return LocalTime.parse(text, TIME);
+        return entry.parse(key, CalendarChanges::time, "a time such as 09:30", otherwise);
     }
 
     @Override

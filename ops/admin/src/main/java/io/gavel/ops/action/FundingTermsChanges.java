@@ -1,0 +1,96 @@
+package io.gavel.ops.action;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.FundedAsset;
+import io.gavel.client.FundingTerms;
+import io.gavel.client.GavelClient;
+import io.gavel.ops.cli.Behaviours;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.venue.Asset;
+import io.gavel.venue.SchemaVersion;
+import picocli.CommandLine.TypeConversionException;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import static io.gavel.ops.action.FundingTexts.NONE;
+
+/** Sets who pays an asset in and out, and what holds for its withdrawals. */
+public final class FundingTermsChanges
+{
+    private FundingTermsChanges()
+    {
+    }
+
+    /** The names are the participants', by their ids. */
+    public static Change set(final FundingTerms terms, final Map<Integer, String> names)
+    {
+        final String custodian = names.getOrDefault(terms.custodianId(), NONE);
+        return new Change("The terms of " + terms.asset() + " will be: " + FundingTexts.of(terms, custodian) + ".",
+            List.of("Open withdrawals keep their fee."), actor ->
+        {
+            actor.send(operator -> actor.client().funding().because(operator.why()).setTerms(terms));
+            final FundedAsset funded = funded(actor.client(), terms.asset()).orElseThrow();
+            return new Change.Outcome(document(funded, names),
+                terms.asset() + ": " + FundingTexts.of(funded.terms(), custodian) +
+                (funded.isUnreconciled() ? "\nthe venue was restored, so " + FundingTexts.afterRestore(funded) +
+                ": see ./gavel funding review" : ""));
+        });
+    }
+
+    /** Nothing where the asset has no terms. */
+    public static Optional<FundedAsset> funded(final GavelClient client, final String symbol)
+        throws InterruptedException
+    {
+        Behaviours.require(client, SchemaVersion.FUNDING, "funding");
+        return VenueOptions.await(client.funding().assets()).stream()
+            .filter(each -> each.asset().symbol().equals(symbol)).findAny();
+    }
+
+    /** Reads an amount, or "none" as null. Without a text, the limit stays as it is now. An error has the name. */
+    public static BigDecimal limit(final String name, final String text, final BigDecimal now)
+    {
+        if (text == null)
+        {
+            return now;
+        }
+        return NONE.equalsIgnoreCase(text) ? null : Asset.decimal(text, name);
+    }
+
+    /** The same for the waiting time of a new destination. */
+    public static Duration waitingTime(final String name, final String text, final Duration now)
+    {
+        try
+        {
+            return text == null ? now : FundingTexts.waitingTime(text);
+        }
+        catch (final TypeConversionException e)
+        {
+            throw new IllegalArgumentException(name + " " + e.getMessage(), e);
+        }
+    }
+
+    public static ObjectNode document(final FundedAsset funded, final Map<Integer, String> names)
+    {
+        final FundingTerms terms = funded.terms();
+        return Output.object().put("asset", terms.asset())
+            .put("custodianId", terms.custodianId() < 0 ? null : terms.custodianId())
+            .put("custodian", names.get(terms.custodianId())).put("minimum", plain(terms.minimum()))
+            .put("fee", plain(terms.fee())).put("dayLimit", plain(terms.dayLimit()))
+            .put("approvalAbove", plain(terms.approvalAbove()))
+            .put("destinationWait", FundingTexts.of(terms.destinationWait()))
+            .put("custodianDayLimit", plain(terms.custodianDayLimit())).put("unreconciled", funded.isUnreconciled())
+            .put("awaitsStaff", funded.awaitsStaff()).put("awaitsCustodian", funded.awaitsCustodian())
+            .put("assetVersion", funded.assetVersion() == 0 ? null : funded.assetVersion());
+    }
+
+    /** Null for null. */
+    public static String plain(final BigDecimal amount)
+    {
+        return amount == null ? null : amount.toPlainString();
+    }
+}

@@ -1,0 +1,88 @@
+package io.gavel.ops.action;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.ApiKey;
+import io.gavel.ops.cli.Behaviours;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.venue.NodeStatus;
+import io.gavel.schema.KeyRights;
+import io.gavel.venue.EnumNames;
+import io.gavel.venue.SchemaVersion;
+
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/** Gives participants API keys. The caller makes a key and shows its secret, so no outcome has one. */
+public final class KeyChanges
+{
+    private KeyChanges()
+    {
+    }
+
+    public static Change add(final String owner, final ApiKey key)
+    {
+        return new Change(owner + " will have a new API key.", List.of(rights(key)), actor ->
+        {
+            if (key.mayWithdraw())
+            {
+                Behaviours.require(actor.client(), SchemaVersion.FUNDING, "the right to withdraw");
+            }
+            actor.send(operator -> operator.addApiKey(key));
+            return new Change.Outcome(document(key), owner + " has the key " + key.keyId());
+        });
+    }
+
+    /** What a key may do, as a sentence. */
+    static String rights(final ApiKey key)
+    {
+        return "Whoever has the key's secret may " + (key.rights() == KeyRights.TRADE ? "trade" : "read") +
+            (key.mayWithdraw() ? " and withdraw" : "") + ", from " +
+            (key.addresses().isEmpty() ? "any address" : key.addresses()) + ".";
+    }
+
+    /**
+     * What a new secret is encrypted with, from the first client gateway that tells it.
+     *
+     * @param trust null where the venue's file names no certificate to trust.
+     */
+    public static Optional<String> sealingKey(final List<URI> gateways, final SSLContext trust)
+        throws InterruptedException
+    {
+        for (final URI each : gateways)
+        {
+            // A file that names a certificate to trust is of gateways that serve TLS on the same port.
+            final URI asked = trust == null ? each : URI.create(each.toString().replaceFirst("^http:", "https:"));
+            final Optional<String> key = NodeStatus.json(asked.resolve("/v1/sealing-key"), trust)
+                .map(answer -> answer.path("sealingKey").textValue());
+            if (key.isPresent())
+            {
+                return key;
+            }
+        }
+        return Optional.empty();
+    }
+
+    public static ObjectNode document(final ApiKey key)
+    {
+        final ObjectNode document = Output.object().put("apiKey", key.keyId())
+            .put("participantId", key.participantId()).put("kind", EnumNames.of(key.kind()))
+            .put("rights", EnumNames.of(key.rights())).put("mayWithdraw", key.mayWithdraw())
+            .put("expireTime", expireTime(key));
+        final ArrayNode addresses = document.putArray("addresses");
+        if (!key.addresses().isEmpty())
+        {
+            List.of(key.addresses().split(",")).forEach(addresses::add);
+        }
+        return document;
+    }
+
+    /** Null for never. */
+    public static String expireTime(final ApiKey key)
+    {
+        return key.expireTimeNs() == 0 ? null : Instant.EPOCH.plusNanos(key.expireTimeNs()).toString();
+    }
+}
