@@ -112,6 +112,7 @@ class ClusterConsoleTest extends ConsoleFixture
     @Test
     void shouldTellThatAFollowerIsDeadAndBringItBack() throws Exception
     {
+        reportBackup(Instant.now());
         final int follower = followers().get(0);
         venue.cluster().stop(follower);
         see(".sentence", "Node " + follower + " is down: the venue trades, but one more failure stops it.");

@@ -80,8 +80,21 @@ abstract class ConsoleFixture extends BrowserFixture
         });
     }
 
+    static void choose(final String label, final String choice)
+    {
+        use("//label[starts-with(normalize-space(), '" + label + "')]//select", select -> select.sendKeys(choice));
+    }
+
     /** Gives the open dialog a reason and, unless null, the confirmation. Closes it, and gives the result. */
     static String confirm(final String why, final String confirmation)
+    {
+        final String result = confirmAndStay(why, confirmation);
+        click("Close");
+        return result;
+    }
+
+    /** The same, but the dialog stays open. */
+    static String confirmAndStay(final String why, final String confirmation)
     {
         fill("Reason", why);
         if (confirmation != null)
@@ -91,9 +104,7 @@ abstract class ConsoleFixture extends BrowserFixture
         use("//button[@type='submit']", WebElement::click);
         patiently().until(() -> isShown("dialog .result:not(:empty), dialog .error:not(:empty)"));
         assertEquals("", text("dialog .error"));
-        final String result = text("dialog .result");
-        click("Close");
-        return result;
+        return text("dialog .result");
     }
 
     /** Waits until something that a selector finds has a text in it. */

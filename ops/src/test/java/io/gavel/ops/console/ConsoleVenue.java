@@ -3,6 +3,8 @@ package io.gavel.ops.console;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.NewOrder;
 import io.gavel.cluster.TestCluster;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.reporter.Reporter;
 import io.gavel.reporter.Reports;
@@ -17,6 +19,7 @@ import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 
 /** A venue in this JVM with a console, the operator olga and the risk officer rita. */
@@ -68,6 +71,22 @@ final class ConsoleVenue implements AutoCloseable
             settings.events = reader -> new SandboxEvents(core.sandbox());
         }
         return settings;
+    }
+
+    /** The same of a console that finds the client gateway, and a backup in {@link #reportBackup}. */
+    Console.Settings wholeSettings(final int connectionId)
+    {
+        final Console.Settings settings = settings(connectionId);
+        settings.venue = new VenueFile(members, URI.create(venue.url()), URI.create(venue.url()), Map.of(), null);
+        settings.backup = venue.directory().toUri();
+        return settings;
+    }
+
+    /** Writes what a backup would. A time in the future keeps it from falling silent. */
+    void reportBackup(final Instant time, final String state, final int stalledSeconds) throws IOException
+    {
+        Secrets.write(venue.directory().resolve("backup.json"), Output.object().put("time", time.toString())
+            .put("state", state).put("stalledSeconds", stalledSeconds).put("followedNode", 0).toString());
     }
 
     /** Of a sandbox: starts the reporter whose ledger the console reads. The caller closes it. */

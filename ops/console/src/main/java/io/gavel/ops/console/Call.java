@@ -13,6 +13,7 @@ import io.gavel.trading.http.TradingJson;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -26,11 +27,13 @@ final class Call
 {
     private static final int ARGUMENT_LENGTH_MAX = 200;
     private static final int QUERY_SECONDS = 10;
-    private static final String BEGINS_WITH_WORD = "(the|account|participant|group|asset|instrument|trade) .*";
+    private static final String BEGINS_WITH_WORD =
+        "(the|account|participant|group|asset|instrument|trade|fee class|fees go) .*";
 
     private final Person person;
     private final Map<String, String> arguments;
     private final String why;
+    private final Map<String, String> shownOnce = new LinkedHashMap<>();
     // Null for the whole venue.
     private GavelClient shard;
     // The request that the audit trail knows.
@@ -143,6 +146,19 @@ final class Call
         return text;
     }
 
+    /** Null where it is empty. */
+    String optional(final String name)
+    {
+        return has(name) ? text(name) : null;
+    }
+
+    /** Its words, with commas or spaces between them. Only the size of a request bounds them. */
+    List<String> words(final String name)
+    {
+        return !has(name) ? List.of() :
+            Stream.of(arguments.get(name).split("[,\\s]+")).filter(word -> !word.isEmpty()).toList();
+    }
+
     /** As it was typed, with the spaces around it. */
     String secret(final String name)
     {
@@ -176,7 +192,13 @@ final class Call
     /** Waits for the answer to a query. */
     static <T> T await(final CompletableFuture<T> answer)
     {
-        return answer.copy().orTimeout(QUERY_SECONDS, TimeUnit.SECONDS).join();
+        return limited(answer).join();
+    }
+
+    /** The same answer, which fails once a page has waited long enough for it. */
+    static <T> CompletableFuture<T> limited(final CompletableFuture<T> answer)
+    {
+        return answer.copy().orTimeout(QUERY_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Waits for a command's result, and ties the audit trail's row to its event. It throws where it was refused. */
@@ -213,6 +235,20 @@ final class Call
     interface Review
     {
         String of(String outcome) throws InterruptedException;
+    }
+
+    /**
+     * Has the page show a value beside the action's result. The audit trail does not get it, so it may be a secret.
+     * Call it before the command is sent.
+     */
+    void showOnce(final String label, final String value)
+    {
+        shownOnce.put(label, value);
+    }
+
+    Map<String, String> shownOnce()
+    {
+        return shownOnce;
     }
 
     /** Of the last command; null before the first. */

@@ -4,18 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.cluster.backup.BackupException;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.cli.CommandFailure;
-import io.gavel.ops.cli.Output;
 import io.gavel.ops.console.Cell.Tone;
 import io.gavel.ops.storage.LiveStorage;
-import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.watch.Sample;
+import io.gavel.ops.watch.Verdict;
 import io.gavel.schema.Role;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
-import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,14 +21,12 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** The nodes, their snapshots, their log and the backup. It is read over the network, and needs no quorum. */
 final class ClusterView implements View
 {
     private static final int ENTRIES = 100;
     private static final int ENTRIES_MAX = 1000;
-    private static final Duration BACKUP_SILENCE_MAX = Duration.ofSeconds(30);
 
     private final OverviewView overview;
     private final NodeActions nodeActions;
@@ -99,7 +93,12 @@ final class ClusterView implements View
         final NodeActions.Cluster cluster = NodeActions.Cluster.of(call, venue);
         final Sample sample = cluster.sample();
         final Integer shard = cluster.shard();
-        final Page page = OverviewView.withVerdict(new Page(title(), 1), venue);
+        final Page page = new Page(title(), 1);
+        if (venue.verdict().level() == Verdict.Level.OK)
+        {
+            page.banner(Tone.GOOD, "The nodes and gateways are in order.", venue.verdict().reasons());
+        }
+        OverviewView.addFault(page, venue);
         ShardsPanel.add(page, venue);
         if (shard != null)
         {
@@ -110,7 +109,16 @@ final class ClusterView implements View
         backup(page.panel("Backup").half(), sample, cluster.id());
         snapshots(page.panel("Snapshots"), sample, shard);
         logSearch(page, shard).note("Leave the words out to see the newest commands.");
+        oldCallers(page.panel("Old callers"), venue);
         return page;
+    }
+
+    private static void oldCallers(final Page.Panel panel, final Sample venue)
+    {
+        panel.buttons(OverviewView.servesOldCallers(venue) ? OverviewView.STRICT_ON : OverviewView.STRICT_OFF)
+            .note("A strict venue refuses callers that do not prove who they are, as programs of release 0.1.0 " +
+            "don't. If it serves them, whoever reaches a node can act in their names. Keep the venue strict, " +
+            "unless you still run such a program.");
     }
 
     private static void nodes(final Page.Panel panel, final Sample sample, final Integer shard)
@@ -136,42 +144,25 @@ final class ClusterView implements View
         }
         try
         {
-            final JsonNode report = backupReport(shardId);
-            final Instant time = Instant.parse(report.path("time").asText());
-            final boolean isSilent = time.plus(BACKUP_SILENCE_MAX).isBefore(Instant.now());
-            final int followed = report.path("followedNode").asInt();
+            final BackupState state = BackupState.read(backup, shardId);
+            final JsonNode report = state.report();
+            final boolean isSilent = state.isSilent();
             // By its own last word, a backup that died would never fall behind.
             final long lagBytes = !isSilent ? report.path("lagBytes").asLong() : sample.leader()
                 .map(leader -> leader.commitPosition() - report.path("logPosition").asLong()).orElse(-1L);
             final long eventLagBytes = isSilent ? -1 : report.path("eventLagBytes").asLong();
-            panel.fact("State", "FAILED".equals(report.path("state").asText()) ? Cell.badge("Failed", Tone.BAD) :
-                isSilent ? Cell.badge("Silent", Tone.BAD) : followed < 0 ?
-                Cell.badge("Looks for a node", Tone.WARN) : Cell.badge("Follows node " + followed, Tone.GOOD))
+            panel.fact("State", state.badge())
                 .fact("Log behind by", lagBytes < 0 ? null : Units.bytes(lagBytes))
                 .fact("Events behind by", eventLagBytes < 0 ? null : Units.bytes(eventLagBytes))
                 .fact("Log position", Units.count(report.path("logPosition").asLong()))
-                .fact("Snapshots", report.path("snapshotPositions").size()).fact("Reported (UTC)", time)
-                .note(followed < 0 ? report.path("lastFailure").asText() : null);
+                .fact("Snapshots", report.path("snapshotPositions").size()).fact("Reported (UTC)", state.time())
+                .note(state.followedNode() < 0 ? report.path("lastFailure").asText() : null);
         }
-        catch (final IOException | DateTimeException e)
+        catch (final IOException e)
         {
             panel.fact("State", Cell.badge("No report", Tone.BAD))
                 .note("See that ./gavel backup runs at " + backup + ": " + e.getMessage());
         }
-    }
-
-    private JsonNode backupReport(final int shardId) throws IOException, InterruptedException
-    {
-        if ("file".equals(backup.getScheme()))
-        {
-            return Output.JSON.readTree(Path.of(backup).resolve(shardId == 0 ? "" : "shard" + shardId)
-                .resolve("backup.json").toFile());
-        }
-        final JsonNode all =
-            NodeStatus.json(backup.resolve("/status")).orElseThrow(() -> new IOException("it does not answer"));
-        return shardId == 0 ? all : StreamSupport.stream(all.path("shards").spliterator(), false)
-            .filter(each -> each.path("shardId").asInt() == shardId).findAny()
-            .orElseThrow(() -> new IOException("it does not copy this shard"));
     }
 
     private static void snapshots(final Page.Panel panel, final Sample sample, final Integer shard)

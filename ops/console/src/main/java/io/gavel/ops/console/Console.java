@@ -78,6 +78,8 @@ public final class Console implements Monitored, AutoCloseable
         public IntFunction<Supervisor> shardSupervisors;
         /** The backup's directory or the address of its metrics port; null where there is none. */
         public URI backup;
+        /** What the secrets of new API keys are encrypted with; null to ask a client gateway. */
+        public String sealingKey;
         /** Null for those that the venue's file names, if it names any. */
         public Reports reports;
         /** Of the notifier whose queues the console shows; null for none. */
@@ -155,11 +157,11 @@ public final class Console implements Monitored, AutoCloseable
     /** In the order of the navigation. */
     private void addViews(final Settings settings)
     {
-        final OverviewView overview = new OverviewView(settings.venue);
+        final OverviewView overview = new OverviewView(settings.venue, settings.backup);
         every(1, overview::poll);
         views.add(overview);
         views.add(new MarketsView(settings.venue));
-        views.add(new ParticipantsView());
+        views.add(new ParticipantsView(new SignUpActions(settings.venue, settings.sealingKey)));
         views.add(new OrdersView(settings));
         final boolean isOfFile = settings.reports == null && settings.venue.reports() != null;
         final Reports reports = isOfFile ?

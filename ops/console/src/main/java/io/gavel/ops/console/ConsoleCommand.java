@@ -54,6 +54,10 @@ public final class ConsoleCommand extends ServerCommand
         description = "The notifier's settings. The console then shows its queues, and sends dead letters again.")
     private Path notifier;
 
+    @Option(names = "--sealing-key", paramLabel = "KEY", description = "What the secrets of new API keys are " +
+        "encrypted with, as a gateway's /v1/sealing-key gives it (default: ask the client gateway).")
+    private String sealingKey;
+
     @Option(names = "--session-idle", defaultValue = "30m", paramLabel = "DURATION",
         description = "A session that nobody uses ends after this time (default: ${DEFAULT-VALUE}).")
     private Duration sessionIdle;
@@ -112,6 +116,9 @@ public final class ConsoleCommand extends ServerCommand
         settings.ownName = ownName;
         settings.ownPassword = ownPasswordFile == null ? null : Secrets.fromFile(ownPasswordFile);
         factors.applyTo(settings);
+        output.refuseIf(sealingKey != null && !sealingKey.matches("\\p{XDigit}{64}"),
+            "--sealing-key: expected 64 hex digits");
+        settings.sealingKey = sealingKey;
         settings.sessionIdle = sessionIdle;
         settings.retention = StoreSizeConverter.retention("--audit-days", auditDays, auditBytes, output);
         cluster.applyTo(settings, output);

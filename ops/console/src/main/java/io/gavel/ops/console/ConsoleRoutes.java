@@ -56,7 +56,7 @@ final class ConsoleRoutes implements Dialect
     // Null without second factors.
     private final FactorRoutes factors;
     private final ClientLimits limits;
-    private final Submissions submissions = new Submissions();
+    private final Submissions<Map<String, Object>> submissions = new Submissions<>();
     private final Map<String, View> views = new LinkedHashMap<>();
     private final Map<String, Action> actions;
     // Pages that wait for the venue must leave the server threads for actions.
@@ -288,16 +288,16 @@ final class ConsoleRoutes implements Dialect
         final Call call = new Call(authorize(context, action, form), form.arguments, form.why);
         if (form.id == null)
         {
-            return Map.of("result", carryOut(action, call, form, beginProved(context, action, form)));
+            return carryOut(action, call, form, beginProved(context, action, form));
         }
         return submissions.result(call.person().name() + " " + form.id, () ->
         {
             final long row = beginProved(context, action, form);
             return () -> carryOut(action, call, form, row);
-        }).map(result -> Map.of("result", result)).orElse(Map.of());
+        }).orElse(Map.of());
     }
 
-    private String carryOut(final Action action, final Call call, final Form form, final long row)
+    private Map<String, Object> carryOut(final Action action, final Call call, final Form form, final long row)
     {
         final String result;
         try
@@ -310,7 +310,7 @@ final class ConsoleRoutes implements Dialect
             throw e;
         }
         audit.end(row, Outcome.DONE, result, call.report());
-        return result;
+        return Map.of("result", result, "shownOnce", call.shownOnce());
     }
 
     private static Action.Plan confirmed(final Action action, final Call call, final Form form)

@@ -6,18 +6,17 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.LedgerDesk;
 import io.gavel.client.Participant;
 import io.gavel.gateway.republish.ApiException;
-import io.gavel.ops.action.FeeChanges;
 import io.gavel.ops.action.FeeTexts;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Pages;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.console.Cell.Tone;
-import io.gavel.schema.Role;
 import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import static io.gavel.ops.action.FeeTexts.bps;
 
@@ -25,7 +24,6 @@ import static io.gavel.ops.action.FeeTexts.bps;
 final class FeesView implements View
 {
     private static final int ROWS = 500;
-    private static final int CLASS_MAX = 63;
 
     @Override
     public String title()
@@ -36,8 +34,7 @@ final class FeesView implements View
     @Override
     public List<Action> actions()
     {
-        return List.of(
-            new Action("remove-fees", "Remove a participant's own rates", Role.OPERATOR, List.of(), FeesView::removal));
+        return FeeActions.all();
     }
 
     @Override
@@ -53,12 +50,13 @@ final class FeesView implements View
         final long accountId = Call.await(client.operator().ledger().feeAccountId());
         final List<FeeRates> first = Pages.all(client.operator().ledger()::feeRates).limit(ROWS + 1).toList();
         final Map<Integer, String> names = Participants.names(client);
-        final Page.Panel rates = table(page, "Rates", "For").empty("Trades are free.")
+        page.buttons(Cell.button("Set rates", "set-fees"), Cell.button("Set the fee account", "fee-account"));
+        final Page.Panel rates = table(page, "Rates", "For", "").empty("Trades are free.")
             .note("In basis points. A rebate is at most the taker's fee of the trade." +
                 (first.size() > ROWS ? " These are the first " + ROWS + ": ./gavel fees list has all." : ""))
             .fact("Fee account", accountId == 0 ? null : accountId);
-        first.stream().limit(ROWS)
-            .forEach(each -> row(rates, names.getOrDefault(each.participantId(), "Everybody"), each));
+        first.stream().limit(ROWS).forEach(each -> row(rates, names.getOrDefault(each.participantId(), "Everybody"),
+            each, FeeActions.button(each, names.get(each.participantId()))));
         final FeeTiers tiers =
             Behaviours.has(client, SchemaVersion.FUNDING) ? Call.await(client.feeTiers()) : FeeTiers.NONE;
         final Page.Panel panel = table(page, "Tiers", "#From a volume of").empty("None. The market file sets them.")
@@ -106,22 +104,16 @@ final class FeesView implements View
         }
     }
 
-    private static Action.Plan removal(final Call call)
+    private static Page.Panel table(final Page page, final String title, final String first, final String... last)
     {
-        final Participant payer = RiskActions.participant(call);
-        final int feeClass = (int)call.number("class", 0, CLASS_MAX);
-
-        return call.plan(FeeChanges.remove(payer.participantId(), payer.name(), feeClass), null, outcome -> outcome);
+        final Stream<String> columns = Stream.of(first, "#Class", "#Maker", "#Maker's rebate", "#Taker", "#Auction");
+        return page.panel(title).columns(Stream.concat(columns, Stream.of(last)).toArray(String[]::new));
     }
 
-    private static Page.Panel table(final Page page, final String title, final String firstColumn)
+    private static void row(final Page.Panel panel, final Object first, final FeeRates rates, final Cell... last)
     {
-        return page.panel(title).columns(firstColumn, "#Class", "#Maker", "#Maker's rebate", "#Taker", "#Auction");
-    }
-
-    private static void row(final Page.Panel panel, final Object first, final FeeRates rates)
-    {
-        panel.row(first, rates.feeClass(), bps(rates.makerRate()), bps(rates.makerRebateRate()), bps(rates.takerRate()),
-            bps(rates.auctionRate()));
+        final Stream<Object> values = Stream.of(first, rates.feeClass(), bps(rates.makerRate()),
+            bps(rates.makerRebateRate()), bps(rates.takerRate()), bps(rates.auctionRate()));
+        panel.row(Stream.concat(values, Stream.of(last)).toArray());
     }
 }

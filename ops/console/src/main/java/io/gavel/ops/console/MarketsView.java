@@ -24,6 +24,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -43,6 +44,7 @@ record MarketsView(VenueFile venue) implements View
 {
     private static final int ROWS = 100;
     private static final int LEVELS = 12;
+    private static final TradingHours USUAL_HOURS = TradingHours.standard(ZoneId.of("America/New_York"));
 
     @Override
     public String title()
@@ -53,7 +55,8 @@ record MarketsView(VenueFile venue) implements View
     @Override
     public List<Action> actions()
     {
-        return Stream.concat(MarketActions.all().stream(), CorporateActions.all().stream()).toList();
+        return Stream.of(MarketActions.all(), CorporateActions.all(), List.of(CalendarAction.ACTION))
+            .flatMap(List::stream).toList();
     }
 
     @Override
@@ -130,15 +133,16 @@ record MarketsView(VenueFile venue) implements View
 
     private static void calendars(final Page page, final GavelClient client)
     {
-        final Page.Panel panel = page.panel("Calendars").note("./gavel calendar sets a group's calendar from a file.")
+        final Page.Panel panel = page.panel("Calendars")
             .columns("Group", "Phase", "Trading date", "Next phase", "At (UTC)", "Hours", "");
         for (final InstrumentGroup group : Call.await(client.groups()))
         {
             final boolean isDue = group.nextPhaseNs() > 0;
+            final Optional<TradingHours> hours = Call.await(client.tradingHours(group.groupId()));
             panel.row(group.groupId(), phase(group.phase()), group.tradingDate(), isDue ? group.nextPhase() : null,
-                isDue ? group.nextPhaseAt() : null,
-                Call.await(client.tradingHours(group.groupId())).map(MarketsView::hours).orElse("No calendar"),
-                Cell.button("Set the phase", "phase", "group", group.groupId(), "phase", group.phase()));
+                isDue ? group.nextPhaseAt() : null, hours.map(MarketsView::hours).orElse("No calendar"),
+                List.of(Cell.button("Set the phase", "phase", "group", group.groupId(), "phase", group.phase()),
+                CalendarAction.button(group.groupId(), hours.orElse(USUAL_HOURS))));
         }
     }
 

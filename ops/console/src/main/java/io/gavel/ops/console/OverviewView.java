@@ -32,11 +32,15 @@ import java.util.stream.Stream;
 /** How the venue is, and was. One watch serves all browsers, and goes on while nobody looks. */
 final class OverviewView implements View
 {
+    static final Cell STRICT_ON = Cell.button("Make the venue strict", "strict-on");
+    static final Cell STRICT_OFF = Cell.button("Serve callers without proof", "strict-off");
+
     private static final long CHARTED_SECONDS = TimeUnit.MINUTES.toSeconds(15);
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(15);
 
     private final VenueWatch watch;
     private final URI marketData;
+    private final URI backup;
     private final Queue<Point> points = new ConcurrentLinkedQueue<>();
     private volatile Sample newest;
     private volatile long newestNs;
@@ -46,8 +50,10 @@ final class OverviewView implements View
     {
     }
 
-    OverviewView(final VenueFile venue)
+    /** The backup is null where there is none. */
+    OverviewView(final VenueFile venue, final URI backup)
     {
+        this.backup = backup;
         watch = new VenueWatch(venue);
         marketData = venue.gateway();
     }
@@ -104,9 +110,9 @@ final class OverviewView implements View
     @Override
     public List<Action> actions()
     {
-        return List.of(new Action("strict-on", "Make the venue strict", Role.OPERATOR, List.of(),
-            call -> strict(call, true)),
-            new Action("strict-off", "Serve old callers", Role.OPERATOR, List.of(), call -> strict(call, false)));
+        return List.of(
+            new Action(STRICT_ON.action(), STRICT_ON.text(), Role.OPERATOR, List.of(), call -> strict(call, true)),
+            new Action(STRICT_OFF.action(), STRICT_OFF.text(), Role.OPERATOR, List.of(), call -> strict(call, false)));
     }
 
     private Action.Plan strict(final Call call, final boolean isStrict)
@@ -139,13 +145,16 @@ final class OverviewView implements View
     public Page page(final Call call) throws InterruptedException
     {
         final Sample sample = sample();
-        final Page page = withVerdict(new Page(title(), 2), sample);
+        final Page page = new Page(title(), 2);
+        addFault(page, sample);
+        Attention.of(call, sample, backup).addTo(page, sample.verdict());
+        if (servesOldCallers(sample))
+        {
+            page.buttons(STRICT_ON);
+        }
         final List<Sample> shards = sample.clusters();
         ShardsPanel.add(page, sample);
-        nodes(page.panel(shards.size() == 1 ? "Nodes" : "Nodes of shard 0")
-            .buttons(shards.stream().anyMatch(shard -> OldCallers.of(shard.status()).areServed()) ?
-            Cell.button("Make the venue strict", "strict-on") : Cell.button("Serve old callers", "strict-off")),
-            sample);
+        nodes(page.panel(shards.size() == 1 ? "Nodes" : "Nodes of shard 0"), sample);
         IntStream.range(1, shards.size()).forEach(id -> nodes(page.panel("Nodes of shard " + id), shards.get(id)));
         chart(page.panel("Orders, trades and rejects a second"), List.of("Orders", "Trades", "Rejects"), 0,
             Point::rates);
@@ -177,25 +186,25 @@ final class OverviewView implements View
             Units.count(gateway.eventSeq()), Units.count(gateway.lagEvents()), Units.span(gateway.lagMs()));
     }
 
-    /** Puts the verdict at the top of a page, with a button for each node that is to be started. */
-    static Page withVerdict(final Page page, final Sample sample)
+    static boolean servesOldCallers(final Sample venue)
+    {
+        return venue.clusters().stream().anyMatch(shard -> OldCallers.of(shard.status()).areServed());
+    }
+
+    /** Adds the verdict if it has found a fault, with a button for each node that is to be started. */
+    static void addFault(final Page page, final Sample sample)
     {
         final Verdict verdict = sample.verdict();
-        final Tone tone = switch (verdict.level())
+        if (verdict.level() == Verdict.Level.OK)
         {
-            case OK -> Tone.GOOD;
-            case WARNING -> Tone.WARN;
-            case CRITICAL -> Tone.BAD;
-        };
+            return;
+        }
         final List<Sample> shards = sample.clusters();
         final List<Object> lines = new ArrayList<>(verdict.reasons());
-        if (verdict.level() != Verdict.Level.OK)
-        {
-            lines.add(List.of("Next safe step: " + verdict.nextStep(), IntStream.range(0, shards.size()).boxed()
-                .flatMap(id -> shards.get(id).nodes().stream().filter(node -> !node.isReachable())
-                .map(node -> NodeActions.button(shards.get(id), shards.size() == 1 ? null : id, node))).toList()));
-        }
-        return page.banner(tone, verdict.sentence(), lines);
+        lines.add(List.of("Next safe step: " + verdict.nextStep(), IntStream.range(0, shards.size()).boxed()
+            .flatMap(id -> shards.get(id).nodes().stream().filter(node -> !node.isReachable())
+            .map(node -> NodeActions.button(shards.get(id), shards.size() == 1 ? null : id, node))).toList()));
+        page.banner(verdict.level() == Verdict.Level.CRITICAL ? Tone.BAD : Tone.WARN, verdict.sentence(), lines);
     }
 
     static Cell role(final Sample sample, final Sample.Node node)

@@ -14,7 +14,7 @@ import java.util.List;
 /** What changes who may log on, and as what. */
 final class ParticipantActions
 {
-    private static final String AGAIN = Field.PASSWORD + "-again";
+    static final String AGAIN = Field.PASSWORD + "-again";
 
     private ParticipantActions()
     {
@@ -50,10 +50,16 @@ final class ParticipantActions
     private static Plan password(final Call call)
     {
         final Participant target = RiskActions.participant(call);
+        return call.plan(AccessChanges.password(Party.of(target), newPassword(call).toCharArray()), null,
+            outcome -> done(call, target, outcome));
+    }
+
+    /** The one that was typed twice. */
+    static String newPassword(final Call call)
+    {
         final String password = call.secret(Field.PASSWORD);
         ApiException.check(password.equals(call.secret(AGAIN)), "the two passwords differ");
-        return call.plan(AccessChanges.password(Party.of(target), password.toCharArray()), null,
-            outcome -> done(call, target, outcome));
+        return password;
     }
 
     private static Plan disable(final Call call)

@@ -21,6 +21,7 @@ import io.gavel.schema.AccountStatus;
 import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import io.gavel.venue.Feature;
+import io.gavel.venue.Roles;
 import io.gavel.venue.SchemaVersion;
 
 import java.time.Instant;
@@ -39,6 +40,13 @@ final class ParticipantsView implements View
     // No index finds a part of a name, so that search reads the members.
     private static final int SEARCHED_MEMBERS = 1_000;
 
+    private final SignUpActions signUps;
+
+    ParticipantsView(final SignUpActions signUps)
+    {
+        this.signUps = signUps;
+    }
+
     @Override
     public String title()
     {
@@ -48,7 +56,8 @@ final class ParticipantsView implements View
     @Override
     public List<Action> actions()
     {
-        return Stream.of(RiskActions.all(), ParticipantActions.all(), DebtActions.all()).flatMap(List::stream).toList();
+        return Stream.of(RiskActions.all(), ParticipantActions.all(), DebtActions.all(), signUps.all())
+            .flatMap(List::stream).toList();
     }
 
     @Override
@@ -64,7 +73,7 @@ final class ParticipantsView implements View
         final List<Participant> listed = DirectoryPage.stream(after,
             cursor -> Call.await(text == null ? directory.participants(cursor) : directory.participants(text, cursor)))
             .limit(ROWS + 1).toList();
-        final Page page = new Page(title(), 5);
+        final Page page = new Page(title(), 5).buttons(Cell.button("Add a trader", "add-trader"));
         final Page.Panel panel = page.panel("Participants")
             .search(Field.text("text", "Name", "its beginning, or an id"))
             .columns("Name", "#Id", "Role", "Status", "Sessions", "")
@@ -178,7 +187,8 @@ final class ParticipantsView implements View
         final Page.Panel panel = page.panel("Account " + id).columns("Asset", "#Balance", "#Held", "#Available")
             .empty("It has no balances.").buttons(
                 Cell.badge(account.status(), account.status() == AccountStatus.VERIFIED ? Tone.GOOD : Tone.WARN),
-                Cell.button("Set the status", "account-status", "account", id, "status", account.status()));
+                Cell.button("Set the status", "account-status", "account", id, "status", account.status()),
+                Cell.button("Book a deposit", "deposit", "account", id));
         if (account.isKilled())
         {
             panel.buttons(Cell.badge("Killed", Tone.BAD),
@@ -226,6 +236,10 @@ final class ParticipantsView implements View
         {
             panel.empty("Only an operator sees keys.");
             return;
+        }
+        if (participant.role() == Role.TRADER || Roles.isOutsideSystem(participant.role()))
+        {
+            panel.buttons(Cell.button("Add a key", "add-key", "participant", participant.name()));
         }
         Call.await(call.client().apiKeysOf(participant.participantId()))
             .forEach(key -> panel.row(key.keyId(), Cell.words(key.rights()) + (key.mayWithdraw() ? ", withdraw" : ""),

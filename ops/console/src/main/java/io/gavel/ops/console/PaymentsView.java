@@ -20,7 +20,6 @@ import io.gavel.ops.console.Cell.Tone;
 import io.gavel.reporter.Reports;
 import io.gavel.reporter.serve.LedgerPayments;
 import io.gavel.schema.PaymentKind;
-import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.Role;
 import io.gavel.venue.SchemaVersion;
 
@@ -28,14 +27,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import static io.gavel.schema.PaymentStatus.AWAITING_APPROVAL;
 
-/** Deposits and withdrawals, where a second person approves or declines. */
+/** Deposits, withdrawals and funding terms. */
 final class PaymentsView implements View
 {
     private static final int ROWS = 100;
-    private static final String PAYMENT = "payment";
 
     private final PaymentArchive archive;
 
@@ -54,13 +53,9 @@ final class PaymentsView implements View
     @Override
     public List<Action> actions()
     {
-        return List.of(
-            new Action("approve-withdrawal", "Approve a withdrawal", Role.RISK_OFFICER, List.of(),
-                call -> plan(call, true)),
-            new Action("decline-withdrawal", "Decline a withdrawal", Role.RISK_OFFICER, List.of(),
-                call -> plan(call, false)),
-            new Action("end-staffs-wait", "End staff's part of the wait", Role.OPERATOR, List.of(),
-                PaymentsView::endStaffsWait));
+        final Action endWait = new Action(
+            "end-staffs-wait", "End staff's part of the wait", Role.OPERATOR, List.of(), PaymentsView::endStaffsWait);
+        return Stream.concat(PaymentActions.all().stream(), Stream.of(FundingTermsAction.ACTION, endWait)).toList();
     }
 
     @Override
@@ -72,6 +67,7 @@ final class PaymentsView implements View
             return page.banner(Tone.PLAIN, "The venue has no funding yet.",
                 List.of(Behaviours.needed(SchemaVersion.FUNDING, "It")));
         }
+        page.buttons(Cell.button("Book a deposit", "deposit"));
         final FundingDesk desk = call.client().funding();
         final Map<Integer, String> names = Participants.names(call.client());
         final List<FundedAsset> assets = Call.await(desk.assets());
@@ -153,41 +149,25 @@ final class PaymentsView implements View
             panel.row(each.paymentId(), Instant.EPOCH.plusNanos(each.createdNs()),
                 Cell.link(trader, "payments", "participant", trader), each.kind(), each.amount(), each.asset().symbol(),
                 each.kind() == PaymentKind.DEPOSIT ? null : FundingTexts.destination(each.address(), each.tag()),
-                each.reference().isEmpty() ? null : each.reference(), each.status(), buttons(each));
+                each.reference().isEmpty() ? null : each.reference(), each.status(), PaymentActions.buttons(each));
         }
-    }
-
-    private static List<Cell> buttons(final Payment payment)
-    {
-        final Cell decline = Cell.button("Decline", "decline-withdrawal", PAYMENT, payment.paymentId());
-        return payment.status() == AWAITING_APPROVAL ?
-            List.of(Cell.button("Approve", "approve-withdrawal", PAYMENT, payment.paymentId()), decline) :
-            payment.status() == PaymentStatus.REQUESTED ? List.of(decline) : List.of();
     }
 
     private static void terms(final Page page, final List<FundedAsset> assets, final Map<Integer, String> names)
     {
-        final Page.Panel panel = page.panel("Funding terms").empty("No asset has any. The market file sets them.")
+        final Page.Panel panel = page.panel("Funding terms")
+            .empty("No asset has any. Add a custodian, and name it in an asset's terms.")
+            .buttons(Cell.button("Add a custodian", "add-custodian"), Cell.button("Set funding terms", "funding-terms"))
             .columns("Asset", "Custodian", "#Minimum", "#Fee", "#Daily limit", "#Approval above",
-                "#New destinations wait", "#Custodian's daily limit", "Withdrawals");
+                "#New destinations wait", "#Custodian's daily limit", "Withdrawals", "");
         for (final FundedAsset funded : assets)
         {
             final FundingTerms terms = funded.terms();
             panel.row(terms.asset(), names.get(terms.custodianId()), terms.minimum(), terms.fee(),
                 Objects.requireNonNullElse(terms.dayLimit(), "None"),
                 Objects.requireNonNullElse(terms.approvalAbove(), "Never"), FundingTexts.of(terms.destinationWait()),
-                Objects.requireNonNullElse(terms.custodianDayLimit(), "None"), FundingTexts.withdrawals(funded));
+                Objects.requireNonNullElse(terms.custodianDayLimit(), "None"), FundingTexts.withdrawals(funded),
+                FundingTermsAction.button(terms, names));
         }
-    }
-
-    private static Plan plan(final Call call, final boolean approves) throws InterruptedException
-    {
-        Behaviours.require(call.client(), SchemaVersion.FUNDING, "funding");
-        final Payment payment = Call.await(call.client().funding().payment(call.number(PAYMENT, 1, Long.MAX_VALUE)));
-        final String trader = Participants.shown(Participants.names(call.client()), payment.participantId());
-        final Change change =
-            approves ? FundingChanges.approve(payment.paymentId()) : FundingChanges.decline(payment.paymentId());
-        return call.plan(change, approves ? "pay " + trader : null, outcome -> outcome,
-            "For " + trader + ", " + FundingChanges.outcome(payment).text() + ".");
     }
 }

@@ -17,20 +17,20 @@ import java.util.function.Supplier;
  * Carries an action out once, however often it is sent. A browser sends a request again by itself when its connection
  * breaks, and a node's restart takes longer than a connection may be silent.
  */
-final class Submissions implements AutoCloseable
+final class Submissions<T> implements AutoCloseable
 {
     private static final int KEPT_MAX = 1024;
     private static final int WAIT_SECONDS = 2;
 
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> new Thread(task, "console-action"));
-    private final Map<String, Future<String>> byKey = new LinkedHashMap<>();
+    private final Map<String, Future<T>> byKey = new LinkedHashMap<>();
 
     /**
      * The result, or nothing while the work goes on: ask again with the same key. It throws what the work threw.
      *
      * @param begin called on this thread where the key is new; gives the work.
      */
-    Optional<String> result(final String key, final Supplier<Callable<String>> begin) throws InterruptedException
+    Optional<T> result(final String key, final Supplier<Callable<T>> begin) throws InterruptedException
     {
         try
         {
@@ -46,12 +46,12 @@ final class Submissions implements AutoCloseable
         }
     }
 
-    private synchronized Future<String> submitted(final String key, final Supplier<Callable<String>> begin)
+    private synchronized Future<T> submitted(final String key, final Supplier<Callable<T>> begin)
     {
         return byKey.containsKey(key) ? byKey.get(key) : submit(key, begin.get());
     }
 
-    private Future<String> submit(final String key, final Callable<String> work)
+    private Future<T> submit(final String key, final Callable<T> work)
     {
         byKey.values().removeIf(old -> byKey.size() >= KEPT_MAX && old.isDone());
         byKey.put(key, threads.submit(work));

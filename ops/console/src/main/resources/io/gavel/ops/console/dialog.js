@@ -3,6 +3,8 @@ import {post, session} from './api.js';
 import {element, field} from './dom.js';
 
 const dialog = document.getElementById('dialog');
+// A secret must not stay in the page. The event comes late, when the next dialog may be open.
+dialog.addEventListener('close', () => dialog.open || dialog.querySelector('.secrets')?.remove());
 
 export function openAction(action, preset)
 {
@@ -45,16 +47,29 @@ function review(action, values, plan)
     {
         // The server does it once for an id, and answers without a result while it goes on.
         const id = crypto.getRandomValues(new Uint32Array(4)).join('-');
-        let result;
-        while (result === undefined)
+        let answer = {};
+        while (answer.result === undefined)
         {
-            ({result} = await post(`actions/${action.name}`, {arguments: values, ...entered, id}));
+            answer = await post(`actions/${action.name}`, {arguments: values, ...entered, id});
         }
         dialog.dispatchEvent(new Event('done'));
-        return () => step(action, element('div', {id: 'dialog-text', class: 'banner', 'data-tone': 'GOOD'},
-            element('p', {class: 'sentence'}, 'Done'), element('p', {class: 'result', role: 'alert'}, result)));
+        return () => step(action, [element('div', {id: 'dialog-text', class: 'banner', 'data-tone': 'GOOD'},
+            element('p', {class: 'sentence'}, 'Done'), element('p', {class: 'result', role: 'alert'}, answer.result)),
+        secrets(answer.shownOnce)]);
     });
     form.classList.toggle('grave', Boolean(plan.confirmation));
+}
+
+/**
+ * @param {Record<string, string>} shownOnce values by their labels, which the server does not give again.
+ * @returns {HTMLElement[]}
+ */
+function secrets(shownOnce)
+{
+    const rows = Object.entries(shownOnce).map(([label, value]) =>
+        element('div', {}, element('dt', {}, label), element('dd', {}, element('code', {}, value))));
+    return rows.length === 0 ? [] : [element('dl', {class: 'secrets'}, rows),
+        element('p', {class: 'note'}, 'Copy the secret now: it is not shown again.')];
 }
 
 /** Shows one step. Its submit function asks the server, and gives a function that shows the next step. */

@@ -15,11 +15,15 @@ export function words(constant)
     return constant[0] + constant.slice(1).toLowerCase().replaceAll('_', ' ');
 }
 
-export function field({name, label, hint, choices}, value)
+export function field({name, label, hint, choices, isLong}, value)
 {
     if (!label)
     {
         return element('input', {name, type: 'hidden', value: hint});
+    }
+    if (isLong)
+    {
+        return element('label', {}, label, element('textarea', {name, placeholder: hint, spellcheck: 'false'}, value));
     }
     const type = name.startsWith('password') ? 'password' : 'text';
     return element('label', {}, label, choices.length === 0 ?

@@ -76,8 +76,11 @@ function table({title, columns, rows})
         heading.replace('#', '') || element('span', {class: 'unseen'}, 'Actions')));
     const body = rows.map(row => element('tr', {}, row.map((value, index) => element(index === 0 ? 'th' : 'td', {
         scope: index === 0 && 'row',
+        'data-label': columns[index].replace('#', ''),
+        'data-blank': value.every(each => each.text === '–'),
         class: isRight(index) ? 'right' : value.some(each => each.text.length > UNBROKEN_MAX) && 'long'
     }, cells(value)))));
-    return element('div', {class: 'rows'}, element('table', {'aria-label': title},
+    const kind = columns.includes('') && 'with-actions';
+    return element('div', {class: 'rows'}, element('table', {'aria-label': title, class: kind},
         element('thead', {}, element('tr', {}, head)), element('tbody', {}, body)));
 }

@@ -13,7 +13,7 @@ class SubmissionsTest
     void shouldDoLongWorkOnceHoweverOftenItIsSent() throws Exception
     {
         final CompletableFuture<String> restart = new CompletableFuture<>();
-        try (Submissions submissions = new Submissions())
+        try (Submissions<String> submissions = new Submissions<>())
         {
             assertEquals(Optional.empty(), submissions.result("a", () -> restart::get));
             restart.complete("back");
