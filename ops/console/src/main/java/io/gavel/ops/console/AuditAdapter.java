@@ -21,6 +21,7 @@ import io.gavel.schema.MoveAssetDecoder;
 import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.schema.ParticipantDisabledDecoder;
 import io.gavel.schema.PasswordSetDecoder;
+import io.gavel.schema.ProposalEndedDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.RoleSetDecoder;
 import io.gavel.schema.ShardsChangedDecoder;
@@ -75,6 +76,8 @@ final class AuditAdapter
         private ObjectNode effect;
         private int effectTemplateId;
         private int effects;
+        // The end of the proposal that it has confirmed or dropped; else null.
+        private ObjectNode proposal;
     }
 
     /** The consumer gets the name of who was disabled or given another password or role, and when, in epoch ms. */
@@ -186,6 +189,12 @@ final class AuditAdapter
             warning.effect = events.read(buffer, offset, length);
             commands.add(warning);
         }
+        else if (templateId == ProposalEndedDecoder.TEMPLATE_ID)
+        {
+            // Reports of orders may lie between a command and this.
+            commands.stream().filter(each -> each.report != null).reduce((earlier, later) -> later)
+                .ifPresent(last -> last.proposal = events.read(buffer, offset, length));
+        }
         else if (open != null)
         {
             onEffect(templateId, buffer, offset, length);
@@ -252,8 +261,7 @@ final class AuditAdapter
         {
             return warning(command.effect);
         }
-        final String reason = report.path("rejectReason").asText();
-        final boolean isDone = RejectReason.NONE.name().equals(reason);
+        final boolean isDone = outcome(report) == Outcome.DONE;
         final String action = endsPass(command) ? "End pass" : INNER_CAPITAL
             .matcher(Objects.toString(admin.name(report.path("commandTemplateId").asInt()), "Unknown"))
             .replaceAll(capital -> " " + capital.group().toLowerCase(Locale.ROOT));
@@ -262,8 +270,30 @@ final class AuditAdapter
         return new AuditTrail.Entry(report.path("timeNs").asLong(), names.participant(report.path("participantId")),
             from(through + "connection " + report.path("connectionId")), action,
             isDone && command.effect != null ? detail(command) : "", report.path("why").asText(),
-            isDone ? Outcome.DONE : Outcome.REFUSED, isDone ? "Event " + report.path("eventSeq") : reason,
-            report.path("eventSeq").asLong());
+            outcome(report), result(command), report.path("eventSeq").asLong());
+    }
+
+    private static Outcome outcome(final ObjectNode report)
+    {
+        final String reason = report.path("rejectReason").asText();
+        if (RejectReason.NOT_PERMITTED.name().equals(reason) && report.path("resultId").asLong() != 0)
+        {
+            return Outcome.PROPOSED;
+        }
+        return RejectReason.NONE.name().equals(reason) ? Outcome.DONE : Outcome.REFUSED;
+    }
+
+    private String result(final Answered command)
+    {
+        final ObjectNode report = command.report;
+        final String ofProposal = command.proposal == null ? "" : ", for proposal " +
+            command.proposal.path("proposalId") + " of " + names.participant(command.proposal.path("proposerId"));
+        return switch (outcome(report))
+        {
+            case DONE -> "Event " + report.path("eventSeq") + ofProposal;
+            case PROPOSED -> "Proposal " + report.path("resultId");
+            default -> report.path("rejectReason").asText();
+        };
     }
 
     private static boolean endsPass(final Answered command)

@@ -82,7 +82,7 @@ final class AuditTrail implements AutoCloseable
     /** BEGUN stays where the console ended before the action did. */
     enum Outcome
     {
-        BEGUN, DONE, REFUSED, FAILED
+        BEGUN, DONE, REFUSED, FAILED, PROPOSED
     }
 
     /** The eventSeq is that of the venue's answer; 0 where there is none. */
