@@ -81,7 +81,7 @@ final class AuditView implements View
         return Cell.badge(outcome, switch (outcome)
         {
             case DONE -> Tone.GOOD;
-            case BEGUN -> Tone.WARN;
+            case BEGUN, PROPOSED -> Tone.WARN;
             case REFUSED, FAILED -> Tone.BAD;
         });
     }
