@@ -6,6 +6,7 @@ import io.gavel.engine.participant.Participant;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.PaymentChangedDecoder;
 import io.gavel.schema.PaymentStatus;
+import io.gavel.schema.Role;
 import io.gavel.venue.AdminCommand;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -170,12 +171,13 @@ class OneOperatorSearchTest
         {
             for (int step = 0; step < STEPS; step++)
             {
+                final int senderId = any(List.copyOf(logons));
                 // To repeat a command under another logon is how she would confirm her own proposal.
-                final String command = !sent.isEmpty() && random.nextInt(3) == 0 ? any(sent) : anyCommand();
+                final String command = !sent.isEmpty() && random.nextInt(3) == 0 ? any(sent) : anyCommand(senderId);
                 sent.add(command);
                 final List<Long> before = balances();
                 hasPaid = false;
-                send(any(List.copyOf(logons)), command);
+                send(senderId, command);
                 final List<Long> after = balances();
                 if (hasPaid || after.get(0) > before.get(0) || after.get(1) > before.get(1))
                 {
@@ -198,9 +200,11 @@ class OneOperatorSearchTest
                 .map(row -> row < 0 ? 0 : ledger.balance(row)).toList();
         }
 
-        private String anyCommand()
+        private String anyCommand(final int senderId)
         {
-            final SchemaMessage message = any(COMMANDS);
+            final Role role = script.venue().participants().get(senderId).role();
+            final SchemaMessage message =
+                any(COMMANDS.stream().filter(each -> AdminCommand.of(each.id()).permits(role)).toList());
             final StringBuilder line = new StringBuilder(message.name());
             for (final String field : message.fields())
             {

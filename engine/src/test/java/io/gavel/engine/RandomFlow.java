@@ -370,6 +370,22 @@ final class RandomFlow
         input.onMessage(session(participant), encoder.buffer, length, nowNs);
     }
 
+    /** Sends a command for somebody who is none of the flow's participants, in a session of its own. */
+    void sendOnce(final int participantId, final int length)
+    {
+        final byte[] command = new byte[length];
+        encoder.buffer.getBytes(0, command);
+        final long session = nextSession++;
+        input.onOpen(session, participantId, nowNs);
+        input.onMessage(session, encoder.buffer, encoder.resume(0, 0), nowNs);
+        final var connection = exchange.venue().participants().get(participantId).connection(0);
+        encoder.buffer.putBytes(0, command);
+        encoder.buffer.putLong(MessageHeaderEncoder.ENCODED_LENGTH,
+            null == connection ? 1 : connection.outcomes().last() + 1, ByteOrder.LITTLE_ENDIAN);
+        input.onMessage(session, encoder.buffer, length, nowNs);
+        input.onClose(session, nowNs);
+    }
+
     private long session(final int participant)
     {
         final long session = sessions[participant][connection];

@@ -5,12 +5,10 @@ import io.gavel.schema.AdmitStaffEncoder;
 import io.gavel.schema.GrantPassEncoder;
 import io.gavel.schema.LogonKind;
 import io.gavel.schema.MessageHeaderEncoder;
-import io.gavel.schema.ProposalQueryEncoder;
 import io.gavel.schema.Role;
 import io.gavel.schema.SetFactorEncoder;
 import io.gavel.schema.SetLogonEncoder;
 import io.gavel.schema.SetStaffDemandEncoder;
-import io.gavel.schema.SetTwoPersonControlEncoder;
 import io.gavel.schema.StaffQueryEncoder;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
@@ -45,8 +43,6 @@ record StaffFlow(RandomFlow flow)
         setKind(id, LogonKind.PROVIDER);
         send(CONSOLE, begin(new GrantPassEncoder()).participantId(id).role(Role.OPERATOR).why("test")
             .durationNs(flow.random.nextInt(1_000_000_000)));
-        send(OPERATOR, begin(new SetTwoPersonControlEncoder()).on((short)1).why("test"));
-        send(OPERATOR, begin(new ProposalQueryEncoder()));
         send(CONSOLE, begin(new StaffQueryEncoder()).participantId(flow.random.nextInt(-1, 7)));
     }
 

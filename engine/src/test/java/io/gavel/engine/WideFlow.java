@@ -132,6 +132,7 @@ final class WideFlow
         else if (dice >= 848 && dice < 850 && venue.behaviour().has(Feature.STAFF_LOGONS))
         {
             new StaffFlow(flow).run();
+            new TwoPersonFlow(flow).run();
         }
         else if (dice >= 850)
         {
