@@ -155,6 +155,8 @@ public enum Feature
     ORDER_CAPS(22),
     /** A stop counts against limits at its stop price, and no later limit takes that room. */
     STOP_ROOM(22),
+    /** A stop without a limit that pauses trading takes part in the pause's auction. */
+    STOPS_IN_PAUSES(22),
     /** A replaced stop loses its turn among the stops, as a replaced order loses its place in the book. */
     STOP_TURNS(22),
     /** A replace that only lowers the quantity is taken whenever a cancel is, and no limit refuses less risk. */

@@ -32,6 +32,7 @@ final class Matcher implements MatchListener
     private final Allowance allowance;
     private final MassCancels massCancels;
     private final TriggeredStops triggeredStops;
+    private final PausedStops pausedStops;
     private final ReadAhead ahead;
     private final Order resting;
     private final Order triggered;
@@ -46,6 +47,8 @@ final class Matcher implements MatchListener
     private long tradedMinor;
     // Why the aggressor trades no further, although the book has more. NONE while nothing has stopped it.
     private CancelReason stopReason = CancelReason.NONE;
+    // The price of the trade that would have left the dynamic band.
+    private long pauseTicks;
     // Whether self-trade prevention lowers both orders in place of the next trade.
     private boolean isDecrement;
     // Whether a resting order may be barred from trading, or the aggressor has met an order of its own. Both are rare,
@@ -64,6 +67,7 @@ final class Matcher implements MatchListener
         this.massCancels = massCancels;
         allowance = new Allowance(venue);
         triggeredStops = new TriggeredStops(venue, massCancels);
+        pausedStops = new PausedStops(venue);
         ahead = new ReadAhead(venue);
         resting = new Order(venue);
         triggered = new Order(venue);
@@ -169,7 +173,7 @@ final class Matcher implements MatchListener
             return;
         }
         final CancelReason reason = reasonToCancelRemainder(order);
-        if (CancelReason.NONE == reason)
+        if (CancelReason.NONE == reason || CancelReason.VOLATILITY_PAUSE == reason && limitForPause(order))
         {
             order.noteTraded(tradedMinor);
             openOrders.rest(order);
@@ -178,6 +182,17 @@ final class Matcher implements MatchListener
         {
             openOrders.end(order, ExecType.CANCELED, reason);
         }
+    }
+
+    // Gives a stop without a limit one for the pause's auction, if it can have one.
+    private boolean limitForPause(final Order order)
+    {
+        final long limitTicks = pausedStops.limitTicks(order, pauseTicks, allowance);
+        if (0 != limitTicks)
+        {
+            openOrders.changeTerms(order, limitTicks, order.orderQty, order.feeRate);
+        }
+        return 0 != limitTicks;
     }
 
     // Fill-or-kill and a minimum quantity ask for so many lots at once, or for no trade at all.
@@ -258,6 +273,7 @@ final class Matcher implements MatchListener
         if (instrument.trading().collar.isBeyondDynamicBand(priceTicks, instrument.trading().lastTicks))
         {
             stopReason = CancelReason.VOLATILITY_PAUSE;
+            pauseTicks = priceTicks;
             return 0;
         }
         if (OrderFlags.preventsSelfTrade(aggressor.flags) && venue.orders().isOwn(aggressor.slot, restingOrder))

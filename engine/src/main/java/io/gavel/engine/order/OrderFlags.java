@@ -163,6 +163,12 @@ final class OrderFlags
         return !isAmong(NEVER_RESTS, flags) && !isMarket(flags);
     }
 
+    /** Whether it is a stop without a limit, and neither IOC nor FOK. */
+    static boolean isLastingMarketStop(final int flags)
+    {
+        return STOP == (flags & TYPE_MASK) && !isAmong(NEVER_RESTS, flags);
+    }
+
     static OrdType ordType(final int flags)
     {
         return OrderForm.reported(Orders.TYPES[(flags & TYPE_MASK) >> TYPE_SHIFT], 0 != (flags & IF_TOUCHED));

@@ -131,7 +131,12 @@ final class ReferenceOrder
     /** Whether what is left of it in continuous trading goes into the book. */
     boolean mayRest()
     {
-        return !isMarket() && TimeInForce.IOC != tif() && TimeInForce.FOK != tif();
+        return !isMarket() && mayWait();
+    }
+
+    boolean mayWait()
+    {
+        return TimeInForce.IOC != tif() && TimeInForce.FOK != tif();
     }
 
     boolean reaches(final long otherPrice)

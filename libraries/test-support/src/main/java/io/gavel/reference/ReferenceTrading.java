@@ -2,6 +2,7 @@ package io.gavel.reference;
 
 import io.gavel.reference.ReferenceOrder.Where;
 import io.gavel.schema.CancelReason;
+import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.schema.TradingPhase;
 import java.util.ArrayList;
@@ -131,6 +132,11 @@ final class ReferenceTrading
             {
                 rest(order);
             }
+            else if (isPaused && order.isStop() && order.mayWait())
+            {
+                order.rankAt(limitInPause(order.side()));
+                rest(order);
+            }
             else
             {
                 cancel(order, isPaused ? CancelReason.VOLATILITY_PAUSE :
@@ -142,6 +148,15 @@ final class ReferenceTrading
             state.phase(TradingPhase.VOLATILITY_AUCTION);
             reports.accept(VenueReport.phase(TradingPhase.VOLATILITY_AUCTION));
         }
+    }
+
+    private long limitInPause(final Side side)
+    {
+        if (!state.bands().hasStatic())
+        {
+            return state.bestAgainst(side).price();
+        }
+        return Side.BUY == side ? state.bands().upper() : state.bands().lower();
     }
 
     // Tries it out on a copy of everything.

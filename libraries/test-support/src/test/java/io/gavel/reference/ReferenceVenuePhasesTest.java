@@ -245,11 +245,12 @@ class ReferenceVenuePhasesTest extends VenueScript
         collar(1_000, 0, 100);
         enter(VenueOrder.stop(1, Side.BUY, 1, 1_000), VenueOrder.stop(2, Side.BUY, 1, 1_000), sell(3, 1, 1_020),
             sell(4, 1, 1_000), buy(5, 1, 1_000));
-        says("ACCEPTED 5 @1000", "TRADE 5x4 1@1000", "TRIGGERED 1", "CANCELED 1 1 VOLATILITY_PAUSE",
-            "PHASE VOLATILITY_AUCTION");
+        says("ACCEPTED 5 @1000", "TRADE 5x4 1@1000", "TRIGGERED 1", "RESTED 1 1@1020", "PHASE VOLATILITY_AUCTION");
+        enter(sell(6, 1, 1_030));
+        says("ACCEPTED 6 @1030", "RESTED 6 1@1030");
         collar(0, 0, 0);
         phase(TradingPhase.CONTINUOUS);
-        says("PHASE CONTINUOUS", "TRIGGERED 2", "TRADE 2x3 1@1020");
+        says("AUCTION_TRADE 1x3 1@1020", "PHASE CONTINUOUS", "TRIGGERED 2", "TRADE 2x6 1@1030");
     }
 
     @Test
