@@ -131,7 +131,7 @@ class ClusterConsoleTest extends ConsoleFixture
         click("Start node " + follower);
         assertDone("Node " + follower + " is back and has caught up.", null);
         assertNotNull(venue.cluster().node(follower));
-        until(0, () -> displayed(".tag[data-tone=BAD]"));
+        until(0, () -> displayed(".panel .tag[data-tone=BAD]"));
         picture("console-overview");
     }
 

@@ -180,7 +180,10 @@ class ConsoleTest
                 expected.add(0, "rita" + refused);
             }
         }
-        assertEquals(expected, olga.audited("no-role"));
+        final List<String> audited = new ArrayList<>(olga.audited("no-role"));
+        // They are more than one page has.
+        audited.addAll(olga.audited("no-role&skip=" + audited.size()));
+        assertEquals(expected, audited);
         assertEquals(401, stranger.get(PAGE).statusCode());
         assertEquals(401, stranger.tryLogOn("olga", "wrong").statusCode());
         assertEquals(403, stranger.tryLogOn(name(trader), Sandbox.PASSWORD).statusCode());

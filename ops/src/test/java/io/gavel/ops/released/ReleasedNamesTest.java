@@ -68,8 +68,12 @@ class ReleasedNamesTest
                 }
             }
         }
-        // It writes the fields of "account settle".
+        // These write the fields of commands in other packages.
         scan(list, "ops.trading", WRITTEN_FIELD, sources("ops/admin", "ops/action/DebtChanges.java"));
+        scan(list, "ops.clientgateway", WRITTEN_FIELD, sources("ops/admin", "ops/action/KeyChanges.java"));
+        scan(list, "ops.funding", WRITTEN_FIELD, sources("ops/admin", "ops/action/FundingTermsChanges.java"));
+        scan(list, "ops.market", WRITTEN_FIELD, sources("ops/admin", "ops/action/FeeChanges.java"));
+        scan(list, "ops.market", WRITTEN_FIELD, sources("ops/admin", "ops/action/CalendarChanges.java"));
         // These write fields for benchmarks of other packages.
         for (final String part : List.of("broker", "fix", "rest"))
         {
