@@ -16,10 +16,21 @@ import java.util.Arrays;
  * @param iterations of his verifier; 0 while the first operator has the password of the nodes' configuration.
  * @param salt       of his verifier. Only a console gets it.
  * @param keyStart   the first half of his stored key, for {@link #hasPassword}.
+ * @param isUnclaimed whether he is of the PROVIDER, and nobody has signed on as him. False before behaviour 22.
  */
 public record StaffLogon(int participantId, String name, Role role, LogonKind kind, boolean isDisabled,
-    boolean needsPass, long factorId, int passes, int iterations, byte[] salt, byte[] keyStart)
+    boolean needsPass, long factorId, int passes, int iterations, byte[] salt, byte[] keyStart, boolean isUnclaimed)
 {
+    /** A logon that is not unclaimed. */
+    @SuppressWarnings("checkstyle:ParameterNumber")
+    public StaffLogon(final int participantId, final String name, final Role role, final LogonKind kind,
+        final boolean isDisabled, final boolean needsPass, final long factorId, final int passes, final int iterations,
+        final byte[] salt, final byte[] keyStart)
+    {
+        this(participantId, name, role, kind, isDisabled, needsPass, factorId, passes, iterations, salt, keyStart,
+            false);
+    }
+
     /** Checks the password of a PERSON whom a console has found. The caller must slow guessing down. */
     public boolean hasPassword(final char[] password)
     {

@@ -165,6 +165,8 @@ public enum Feature
     INHERITED_CORRECTIONS(22),
     /** The events tell of the orders that a gateway has refused itself. */
     RECORDED_REFUSALS(22),
+    /** Somebody who comes from the identity provider can have a second factor at the console. */
+    PROVIDER_FACTORS(22),
     /** An LEI with the check digits 00, 01 or 99 is refused. */
     STRICT_LEIS(22),
     /** A repeated identity check does not undo a later decision. */

@@ -251,6 +251,7 @@
             <field name="iterations" id="13" type="int32"/>
             <field name="salt" id="14" type="Salt" description="only for a console"/>
             <field name="keyStart" id="15" type="Salt" description="the first half of the stored key, only for a console that asks for one PERSON"/>
+            <field name="unclaimed" id="16" type="uint8" sinceVersion="23" description="1 for a PROVIDER logon as which nobody has signed on yet"/>
         </group>
     </sbe:message>
 

@@ -43,6 +43,6 @@ public final class StaffQueries
         row.getKeyStart(keyStart, 0, keyStart.length);
         return new StaffLogon(row.participantId(), row.name(), WireEnum.ROLE.get(row.roleRaw()),
             WireEnum.LOGON_KIND.get(row.kindRaw()), row.disabled() == 1, row.needsPass() == 1, row.factorId(),
-            row.passes(), row.iterations(), salt, keyStart);
+            row.passes(), row.iterations(), salt, keyStart, row.unclaimed() == 1);
     }
 }

@@ -19,6 +19,7 @@ import io.gavel.schema.SetFactorDecoder;
 import io.gavel.schema.SetLogonDecoder;
 import io.gavel.schema.SetStaffDemandDecoder;
 import io.gavel.schema.StaffDemandSetEncoder;
+import io.gavel.venue.Feature;
 
 import java.util.Arrays;
 
@@ -102,13 +103,13 @@ final class StaffCommands
         final int id = command.participantId();
         final Participant person = participants.get(id);
         final Rule old = staff.rule(id);
-        final Rule rule = new Rule(LogonKind.PERSON, command.factorId(), "");
-        final boolean isReset = rule.isUsual() && id != context.participantId() &&
+        final Rule rule = new Rule(old.kind(), command.factorId(), old.subject());
+        final boolean isReset = 0 == rule.factorId() && id != context.participantId() &&
             Role.OPERATOR == participants.get(context.participantId()).role();
         final RejectReason reason =
             !isReset && !isOfConsole() ? NOT_PERMITTED :
             null == person ? UNKNOWN_PARTICIPANT :
-            LogonKind.PERSON != old.kind() || !Passes.canHaveOne(person) ? INVALID_ROLE :
+            !takesFactors(old) || !Passes.canHaveOne(person) ? INVALID_ROLE :
             command.expectedId() != old.factorId() ? INVALID_CREDENTIAL :
             rule.factorId() == old.factorId() ? ALREADY_SO : checkRule(id, rule);
         if (context.answer(0, reason))
@@ -119,6 +120,15 @@ final class StaffCommands
                 access.passes.endAllOf(id);
             }
         }
+    }
+
+    private boolean takesFactors(final Rule rule)
+    {
+        if (LogonKind.PROVIDER == rule.kind() && !rule.isUnclaimed())
+        {
+            return context.isCopy() || context.venue.behaviour().has(Feature.PROVIDER_FACTORS);
+        }
+        return LogonKind.PERSON == rule.kind();
     }
 
     private RejectReason checkRule(final int id, final Rule rule)
@@ -191,7 +201,7 @@ final class StaffCommands
         }
         final Participant named = participants.named(name);
         final Rule rule = null == named ? Rule.USUAL : staff.rule(named.participantId());
-        return LogonKind.PROVIDER == rule.kind() && rule.subject().isEmpty() ? named : null;
+        return rule.isUnclaimed() ? named : null;
     }
 
     private RejectReason checkNewcomer(final int id, final String name, final Role role)

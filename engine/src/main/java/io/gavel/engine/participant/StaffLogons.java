@@ -35,7 +35,7 @@ public final class StaffLogons
     private final SortedKeys ids = new SortedKeys();
 
     /**
-     * @param factorId by which the consoles know a PERSON's second factors; else 0.
+     * @param factorId by which the consoles know his second factors; else 0.
      * @param subject  a hash of what the PROVIDER knows him by; empty before his first sign-on.
      */
     public record Rule(LogonKind kind, long factorId, String subject)
@@ -45,6 +45,12 @@ public final class StaffLogons
         public boolean isUsual()
         {
             return LogonKind.PERSON == kind && 0 == factorId;
+        }
+
+        /** Whether an operator has handed him to the provider, and nobody has signed on as him. */
+        public boolean isUnclaimed()
+        {
+            return LogonKind.PROVIDER == kind && subject.isEmpty();
         }
 
         /** An exemption holds only in the roles whose logons are listed, so none comes back unseen with a role. */

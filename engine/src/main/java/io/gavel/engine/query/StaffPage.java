@@ -47,7 +47,8 @@ record StaffPage(Participants participants, boolean isForConsole)
         final ParticipantCredential credential = participant.credential();
         row.participantId(id).name(credential.name()).role(participant.role()).kind(staff.rule(id).kind())
             .disabled(flag(participant.isDisabled())).needsPass(flag(staff.needsPass(participant)))
-            .factorId(staff.rule(id).factorId()).passes(staff.passesOf(id).size()).iterations(credential.iterations());
+            .factorId(staff.rule(id).factorId()).passes(staff.passesOf(id).size()).iterations(credential.iterations())
+            .unclaimed(flag(staff.rule(id).isUnclaimed()));
         if (isForConsole)
         {
             row.putSalt(credential.salt(), 0, Participants.SALT_LENGTH);
