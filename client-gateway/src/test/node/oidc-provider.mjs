@@ -1,5 +1,6 @@
 // An OpenID Connect provider on loopback for the console's tests. It prints its issuer, and ends with its input.
-// A POST to /steer changes who its people are, and how it misbehaves.
+// A POST to /steer changes who its people are, how it misbehaves, and which real provider's habits it takes on.
+// /revoked lists whose refresh tokens it has taken back, a line for each.
 import {generateKeyPairSync, randomUUID, sign} from 'node:crypto';
 import {once} from 'node:events';
 import {createServer} from 'node:http';
@@ -8,7 +9,11 @@ import Provider from 'oidc-provider';
 
 const PAGE = '<!doctype html><form method="post"><label>Account <input name="account"></label><button>Sign in</button>';
 const HOUR = 3600;
-const state = {consoleUrl: '', people: {}, claims: {}, metadata: {}, fault: '', isRotating: false};
+const state = {
+    consoleUrl: '', people: {}, claims: {}, metadata: {}, fault: '', habits: [], refusal: '', isRotating: false
+};
+const newestTokens = new Map();
+const revoked = [];
 const server = createServer((request, response) => serve(request, response).catch(failure =>
     response.writeHead(500).end(failure.stack)));
 await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -16,6 +21,7 @@ await once(server.listen(0, '127.0.0.1'), 'listening');
 const issuer = `http://localhost:${server.address().port}`;
 let key;
 let provider;
+let lastRequest = new URLSearchParams();
 
 /** @returns {import('node:crypto').KeyObject} */
 function newKey()
@@ -32,12 +38,17 @@ function rotate()
             'grant_types': ['authorization_code', 'refresh_token']}],
         jwks: {keys: [{...key.export({format: 'jwk'}), kid: randomUUID()}]},
         cookies: {keys: ['of the cookies']},
-        claims: {profile: ['preferred_username', 'groups']},
+        claims: {profile: ['preferred_username', 'groups', 'roles', 'staff_number', 'hd'],
+            email: ['email', 'email_verified'], groups: ['groups']},
+        issueRefreshToken: (context, client, code) => state.habits.includes('offline by access_type') ?
+            lastRequest.get('access_type') === 'offline' :
+            code.scopes.has('offline_access') || state.habits.includes('offline without consent'),
         pkce: {required: () => true},
         rotateRefreshToken: true,
         ttl: {AccessToken: HOUR, Grant: HOUR, IdToken: HOUR, Interaction: HOUR, RefreshToken: HOUR, Session: HOUR},
         // The package's own pages load a font from the internet.
-        features: {devInteractions: {enabled: false}, rpInitiatedLogout: {enabled: false}},
+        features: {devInteractions: {enabled: false}, rpInitiatedLogout: {enabled: false},
+            revocation: {enabled: true, allowedPolicy: () => true}},
         renderError: (context, error) => Object.assign(context, {body: error}),
         findAccount: (context, sub) =>
             state.people[sub] && {accountId: sub, claims: () => ({sub, ...state.people[sub]})}
@@ -45,9 +56,25 @@ function rotate()
     provider.use(async (context, next) =>
     {
         await next();
-        if (context.body?.id_token)
+        const isRefresh = context.oidc?.params?.grant_type === 'refresh_token';
+        const refusal = isRefresh && (state.refusal || refusalOfOlderToken(context));
+        if (refusal)
         {
-            Object.assign(context.body, {'id_token': changed(context.body.id_token)},
+            Object.assign(context, {status: 400, body: {error: refusal}});
+        }
+        else if (context.oidc?.route === 'revocation')
+        {
+            revoked.push(context.oidc.entities.RefreshToken?.accountId);
+        }
+        else if (context.body?.keys && state.fault === 'no keys')
+        {
+            context.body = {};
+        }
+        else if (context.body?.id_token)
+        {
+            newestTokens.set(context.oidc.account.accountId, context.body.refresh_token);
+            const isThin = isRefresh && state.habits.includes('no ID token at a refresh');
+            Object.assign(context.body, {'id_token': isThin ? undefined : changed(context.body.id_token)},
                 state.fault === 'no refresh token' ? {'refresh_token': undefined} : {});
         }
         else if (context.body?.jwks_uri)
@@ -58,8 +85,30 @@ function rotate()
 }
 
 /**
+ * @param {any} context of a refresh.
+ * @returns {string} the error for a token that a newer one has replaced; else empty.
+ */
+function refusalOfOlderToken(context)
+{
+    const isOlder = newestTokens.get(context.oidc.account?.accountId) !== context.oidc.params.refresh_token;
+    return isOlder && state.habits.includes('one token') ? 'invalid_request' : '';
+}
+
+/**
+ * @param {URLSearchParams} request for an authorization.
+ * @returns {boolean} whether a habit forbids it.
+ */
+function isForbidden(request)
+{
+    const prompt = request.get('prompt') ?? '';
+    return state.habits.includes('one prompt') && prompt.includes(' ') ||
+        state.habits.includes('no prompt to log in') && prompt.includes('login') ||
+        state.habits.includes('offline by access_type') && request.get('scope').includes('offline_access');
+}
+
+/**
  * @param {string} token an ID token.
- * @returns {string} the same with the claims and the fault that a test has asked for.
+ * @returns {string} the same with the claims and the fault that a test has asked for. An empty claim is left out.
  */
 function changed(token)
 {
@@ -70,7 +119,8 @@ function changed(token)
     const [header, claims] = token.split('.', 2).map(part => JSON.parse(Buffer.from(part, 'base64url').toString()));
     const isUnsigned = state.fault === 'alg none';
     const signed = [isUnsigned ? {alg: 'none'} : header, {...claims, ...state.claims}]
-        .map(part => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.');
+        .map(part => Buffer.from(JSON.stringify(part, (name, value) => value === '' ? undefined : value))
+            .toString('base64url')).join('.');
     const signature = sign('sha256', Buffer.from(signed), state.fault === 'signature' ? newKey() : key);
     return `${signed}.${isUnsigned ? '' : signature.toString('base64url')}`;
 }
@@ -107,7 +157,19 @@ async function interact(request, response)
  */
 async function serve(request, response)
 {
-    if (request.url === '/steer')
+    const url = new URL(request.url, issuer);
+    const isAuthorization = url.pathname === '/auth';
+    lastRequest = isAuthorization ? url.searchParams : lastRequest;
+    if (request.url === '/revoked')
+    {
+        response.end(revoked.join('\n'));
+    }
+    else if (isAuthorization && isForbidden(lastRequest))
+    {
+        const location = `${state.consoleUrl}?error=invalid_request&state=${lastRequest.get('state')}`;
+        response.writeHead(303, {Location: location}).end();
+    }
+    else if (request.url === '/steer')
     {
         Object.assign(state, {isRotating: false}, await json(request));
         if (state.isRotating)

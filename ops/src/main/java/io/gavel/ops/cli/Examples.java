@@ -169,6 +169,7 @@ public final class Examples
         staff logon operator SERVICE --why "courier and backup"
         staff logon sealed EMERGENCY --why "password is in the safe"
         staff demand on --why "security policy"
+        staff check-provider sso.properties
         staff reset-factor rita --why "lost her phone"
         participant lei bob 529900T8BM49AURSDO55 --why "from the membership form"
         participant require bob capacity client executor --why "rule 4.2"

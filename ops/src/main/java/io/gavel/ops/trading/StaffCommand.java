@@ -12,6 +12,7 @@ import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.QueryCommand;
 import io.gavel.ops.cli.Table;
+import io.gavel.ops.console.ProviderCheckCommand;
 import io.gavel.schema.LogonKind;
 import io.gavel.venue.EnumNames;
 import picocli.CommandLine.Command;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Parameters;
     description = "Demand a second factor or single sign-on of staff, and say who is exempt.",
     subcommands = {
         StaffCommand.ListAll.class, StaffCommand.Logon.class, StaffCommand.Demand.class, StaffCommand.ResetFactor.class,
+        ProviderCheckCommand.class,
     })
 public final class StaffCommand extends CommandGroup
 {
@@ -52,17 +54,31 @@ public final class StaffCommand extends CommandGroup
                 rows.addObject().put("participantId", each.participantId()).put("name", each.name())
                     .put("role", EnumNames.of(each.role())).put("kind", EnumNames.of(each.kind()))
                     .put("disabled", each.isDisabled()).put("needsPass", each.needsPass())
-                    .put("hasFactor", each.factorId() != 0).put("passes", each.passes());
+                    .put("hasFactor", each.factorId() != 0).put("passes", each.passes())
+                    .put("unclaimed", each.isUnclaimed());
             }
             output.print(document, "the demand is " + (staff.isDemanded() ? "on" : "off") + "\n" + table);
         }
 
         private static String way(final StaffLogon logon)
         {
-            return logon.isDisabled() ? "nothing: disabled" :
-                !logon.needsPass() ? "password alone" :
-                logon.kind() == LogonKind.PROVIDER ? "single sign-on" :
-                logon.factorId() != 0 ? "second factor" : "nothing: must enrol";
+            if (logon.isDisabled())
+            {
+                return "nothing: disabled";
+            }
+            if (!logon.needsPass())
+            {
+                return "password alone";
+            }
+            if (logon.isUnclaimed())
+            {
+                return "single sign-on: unclaimed";
+            }
+            if (logon.kind() == LogonKind.PROVIDER)
+            {
+                return logon.factorId() != 0 ? "single sign-on, second factor" : "single sign-on";
+            }
+            return logon.factorId() != 0 ? "second factor" : "nothing: must enrol";
         }
     }
 

@@ -1,9 +1,12 @@
 package io.gavel.ops.console;
 
+import com.nimbusds.oauth2.sdk.id.State;
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.ops.Run;
+import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Output;
 import io.gavel.ops.console.Provider.Attempt;
-import io.gavel.ops.console.Provider.Identity;
 import io.gavel.schema.Role;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
@@ -19,9 +22,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -63,12 +68,12 @@ class ProviderTest
         final Identity ann = logOn(false);
         assertEquals("1 ann RISK_OFFICER", ann.subject() + " " + ann.name() + " " + ann.role());
         remote.put("1", "ann", "risk", "operations");
-        assertEquals(Role.OPERATOR, provider.refresh(ann).role());
+        assertEquals(Role.OPERATOR, refresh(ann));
         remote.put("1", "ann", "canteen");
-        assertRefused("puts ann into no group", () -> provider.refresh(ann));
-        assertRefused(" or 'risk'", () -> provider.refresh(ann));
+        assertRefused("puts ann into no group", () -> refresh(ann));
+        assertRefused(" or 'risk'", () -> refresh(ann));
         remote.remove("1");
-        assertRefused("invalid_grant", () -> provider.refresh(ann));
+        assertRefused("invalid_grant", () -> refresh(ann));
         assertRefused("access_denied", () -> logOn(false));
     }
 
@@ -107,8 +112,8 @@ class ProviderTest
     @Test
     void shouldTakeACodeOnceAndOnlyForItsOwnAttempt() throws Exception
     {
-        final Attempt own = provider.begin(false);
-        final Attempt other = provider.begin(false);
+        final Attempt own = provider.begin(false, new State());
+        final Attempt other = provider.begin(false, new State());
         final String query = signIn(own);
 
         assertRefused("state", () -> provider.finish(other, query));
@@ -124,7 +129,7 @@ class ProviderTest
     {
         final Identity before = logOn(false);
         remote.steer(Map.of("isRotating", true));
-        assertEquals("ann", provider.refresh(before).name());
+        assertEquals("ann", provider.refresh(before.subject(), before.grant()).name());
         assertEquals("ann", logOn(false).name());
     }
 
@@ -133,23 +138,70 @@ class ProviderTest
     void shouldRefuseWrongMetadata(final String key, final String refusal)
     {
         remote.steer(Map.of("metadata", Map.of(key, "http://provider.invalid")));
-        assertFails(IOException.class, refusal, () -> provider.begin(false));
+        assertFails(IOException.class, refusal, () -> provider.begin(false, new State()));
     }
 
     @Test
     void shouldGiveUpOnAnAnswerThatNeverEnds()
     {
         remote.steer(Map.of("fault", "endless"));
-        assertFails(IOException.class, "Timeout", () -> provider.begin(false));
+        assertFails(IOException.class, "Timeout", () -> provider.begin(false, new State()));
     }
 
     @ParameterizedTest
     @CsvSource({"issuer, http://provider.invalid", "console.url, a b", "client.id, ''", "client.secret, x",
-        "client.secret.file, missing", "ca.file, sso.secret", "outage.minutes, 61", "consent, yes"})
+        "client.secret.file, missing", "ca.file, sso.secret", "outage.minutes, 61", "consent, yes",
+        "name.domain, @example.com", "fresh.proof, none", "parameters, prompt=none", "parameters, offline",
+        "required.claims, hd=", "required.claims, hd=a; hd=b"})
     void shouldNameAWrongKey(final String key, final String value) throws IOException
     {
-        final Path file = Files.writeString(remote.file(directory), key + "=" + value, StandardOpenOption.APPEND);
+        final Path file = remote.file(directory, key + "=" + value);
         assertFails(CommandFailure.class, key, () -> new ProviderSettings(file));
+    }
+
+    @Test
+    void shouldPassACheckOnlyForWhatItHasSeen() throws IOException
+    {
+        final Run unattended = Run.of("staff", "check-provider", remote.file(directory).toString());
+        assertEquals(1, unattended.status(), unattended.err());
+        assertTrue(unattended.out().contains("problems: 0, not seen: 6"), unattended.out());
+
+        final long revoked = remote.revoked("1");
+        assertEquals(List.of(), check(0, this::signInLater));
+        assertEquals(revoked + 1, remote.revoked("1"));
+        assertEquals(List.of("fresh proof NOTE"), check(0, ProviderTest::signIn, "fresh.proof=factor"));
+    }
+
+    @Test
+    void shouldSayInACheckAllThatIsMissing() throws IOException
+    {
+        remote.put("1", Map.of("groups", List.of("/operations")));
+        remote.steer(Map.of("claims", Map.of("auth_time", "")));
+        assertEquals(List.of("name PROBLEM", "role PROBLEM", "refresh PROBLEM", "fresh proof PROBLEM",
+            "revocation UNKNOWN"), check(1, ProviderTest::signIn, "consent=false"));
+    }
+
+    @Test
+    void shouldNotTakeTheFirstSignInOfACheckForAFreshOne() throws IOException
+    {
+        remote.steer(Map.of("claims", Map.of("auth_time", Instant.now().getEpochSecond())));
+        assertEquals(List.of("fresh proof PROBLEM"), check(1, ProviderTest::signIn));
+    }
+
+    @Test
+    void shouldStopACheckAtAWrongAddressOrSecret() throws IOException
+    {
+        Files.writeString(directory.resolve("wrong.secret"), "of another");
+        assertEquals("sign-in PROBLEM", check(1, ProviderTest::signIn, "client.secret.file=wrong.secret").get(0));
+        assertEquals("sign-in PROBLEM", check(1, question -> "").get(0));
+    }
+
+    @Test
+    void shouldAskForASigningKeyWhereAuthentikPublishesNone() throws IOException
+    {
+        remote.steer(Map.of("fault", "no keys"));
+        assertFails(IOException.class, "choose a signing key", () -> logOn(false));
+        assertEquals("keys PROBLEM", check(1, ProviderTest::signIn).get(0));
     }
 
     @Test
@@ -161,8 +213,51 @@ class ProviderTest
 
     private static Identity logOn(final boolean isFresh) throws Exception
     {
-        final Attempt attempt = provider.begin(isFresh);
-        return provider.finish(attempt, signIn(attempt));
+        final Attempt attempt = provider.begin(isFresh, new State());
+        final Identity identity = provider.finish(attempt, signIn(attempt));
+        if (isFresh)
+        {
+            identity.requireAuthenticationSince(attempt.begun());
+        }
+        else
+        {
+            identity.requireRefreshToken();
+        }
+        return identity;
+    }
+
+    private static Role refresh(final Identity known) throws Exception
+    {
+        return provider.refresh(known.subject(), known.grant()).role();
+    }
+
+    /** Gives the findings that are not OK. */
+    private static List<String> check(final int status, final UnaryOperator<String> person, final String... lines)
+        throws IOException
+    {
+        final Run run = Run.by(new Caller(Map.of(), false, person, null),
+            "staff", "check-provider", remote.file(directory, lines).toString(), "--json");
+        assertEquals(status, run.status(), run.out() + run.err());
+        final List<String> findings = new ArrayList<>();
+        Output.JSON.readTree(run.out()).get("findings")
+            .forEach(each -> findings.add(each.get("check").asText() + " " + each.get("level").asText()));
+        return findings.stream().filter(each -> !each.endsWith(" OK")).toList();
+    }
+
+    private static String signIn(final String question)
+    {
+        final String url = question.lines().filter(line -> line.startsWith("http")).findAny().orElseThrow();
+        return "https://console.invalid/?" + remote.signIn(url, "1");
+    }
+
+    // A person takes some seconds between two sign-ins.
+    private String signInLater(final String question)
+    {
+        if (question.contains("prompt=login"))
+        {
+            remote.steer(Map.of("claims", Map.of("auth_time", Instant.now().getEpochSecond() + 5)));
+        }
+        return signIn(question);
     }
 
     private static String signIn(final Attempt attempt)

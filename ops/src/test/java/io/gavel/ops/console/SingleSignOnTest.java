@@ -8,6 +8,8 @@ import io.gavel.client.LogonRefusedException;
 import io.gavel.client.StaffLogon;
 import io.gavel.client.Withdrawal;
 import io.gavel.cluster.TestCluster;
+import io.gavel.factor.FactorSettings;
+import io.gavel.gateway.page.Oathtool;
 import io.gavel.ops.venue.FreePorts;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.LogonKind;
@@ -25,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -141,6 +145,45 @@ class SingleSignOnTest extends ConsoleFixture
         signInAtProvider("3");
         assertTrue(confirm("called back", "pay " + name).contains("REQUESTED"));
         assertEventsName("cleo", "called%20back");
+    }
+
+    @Test
+    void shouldAskForAFactorInThePageWhereTheProviderGivesNoFreshProof() throws IOException
+    {
+        final Path file = provider.file(Files.createDirectory(rig.venue.directory().resolve("factor")),
+            "fresh.proof=factor");
+        restart(settings ->
+        {
+            settings.singleSignOn = file;
+            settings.factors = new FactorSettings("a-key-for-the-factors-of-32-or-more", null);
+        });
+        provider.put("15", "mia", "operations");
+        signOnInBrowser("15", "");
+        click("Add an authenticator app");
+        see("dialog.factors", "Scan this");
+        fill("The code", Oathtool.code(text("dialog.factors code").replace(" ", ""), Instant.now()));
+        click("Add");
+        see("dialog.factors", "Your recovery codes");
+        final String code = text("dialog.factors pre").lines().findFirst().orElseThrow();
+        click("I have saved them");
+        click("Done");
+        see("#person", "mia · Operator");
+
+        signOnInBrowser("15", "");
+        click("Command line");
+        click("Get a pass");
+        fill("Your app", code);
+        click("Confirm");
+        see("dialog", "It ends in 15 minutes");
+    }
+
+    @Test
+    void shouldLeaveTheAnswerOfACheckInTheAddress()
+    {
+        final String url = console.url() + "/?code=one&state=check.two";
+        browser().get(url);
+        see("#notice", "check-provider");
+        assertEquals(url, browser().getCurrentUrl());
     }
 
     @Test

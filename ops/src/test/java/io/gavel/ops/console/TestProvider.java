@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -39,18 +40,26 @@ final class TestProvider implements AutoCloseable
         steer(Map.of("consoleUrl", consoleUrl + "/", "isRotating", true));
     }
 
-    /** Writes the file for a console. */
-    Path file(final Path directory) throws IOException
+    /** Writes the file for a console. Further lines replace the usual ones of their keys. */
+    Path file(final Path directory, final String... lines) throws IOException
     {
         Files.writeString(directory.resolve("sso.secret"), "of the client\n");
-        return Files.write(directory.resolve("sso.properties"), List.of("issuer=" + issuer, "client.id=gavel",
+        final Map<String, String> byKey = new HashMap<>();
+        Stream.concat(Stream.of("issuer=" + issuer, "client.id=gavel",
             "client.secret.file=sso.secret", "console.url=" + consoleUrl, "groups.operator=operations",
-            "groups.risk.officer=cn=audit,dc=example; risk", "consent=true"));
+            "groups.risk.officer=cn=audit,dc=example; risk", "consent=true"), Stream.of(lines))
+            .forEach(line -> byKey.put(line.split("=")[0], line));
+        return Files.write(directory.resolve("sso.properties"), byKey.values());
     }
 
     void put(final String subject, final String name, final String... groups)
     {
-        people.put(subject, Map.of("preferred_username", name, "groups", groups));
+        put(subject, Map.of("preferred_username", name, "groups", groups));
+    }
+
+    void put(final String subject, final Map<String, ?> claims)
+    {
+        people.put(subject, claims);
         steer(Map.of("people", people));
     }
 
@@ -62,7 +71,19 @@ final class TestProvider implements AutoCloseable
 
     void behave()
     {
-        steer(Map.of("claims", Map.of(), "metadata", Map.of(), "fault", ""));
+        steer(Map.of("claims", Map.of(), "metadata", Map.of(), "fault", "", "habits", List.of(), "refusal", ""));
+    }
+
+    void takeOn(final String... habits)
+    {
+        steer(Map.of("habits", habits));
+    }
+
+    /** How many of somebody's refresh tokens it has taken back since its start. */
+    long revoked(final String subject)
+    {
+        return send(HttpRequest.newBuilder(URI.create(issuer + "/revoked"))).body().lines().filter(subject::equals)
+            .count();
     }
 
     void steer(final Map<String, ?> change)

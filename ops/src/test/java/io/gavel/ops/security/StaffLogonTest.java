@@ -84,6 +84,12 @@ class StaffLogonTest
         assertSays("a password is enough", run("sealed", PASSWORD, "staff demand off --why outage"));
         assertSays("The emergency logon was used", Run.of("status", "--members", cluster.membersText()));
         connect("olga", PASSWORD).close();
+
+        done(operator.operator().staff().setKind(olga().participantId(), LogonKind.PROVIDER));
+        assertSays("single sign-on: unclaimed", run("sealed", PASSWORD, "staff list"));
+        done(console.operator().staff().admit("olga", "https://id.example.com", "1", Role.OPERATOR));
+        done(console.operator().staff().setFactor(olga().participantId(), 0, 8));
+        assertSays("single sign-on, second factor", run("sealed", PASSWORD, "staff list"));
     }
 
     @Test

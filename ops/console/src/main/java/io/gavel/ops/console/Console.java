@@ -122,8 +122,7 @@ public final class Console implements Monitored, AutoCloseable
         try
         {
             ownLogon = settings.ownPassword == null ? null : new OwnLogon(settings);
-            singleSignOn = settings.singleSignOn == null ? null :
-                new SingleSignOn(new ProviderSettings(settings.singleSignOn), sessions, ownLogon, audit);
+            singleSignOn = settings.singleSignOn == null ? null : new SingleSignOn(settings, sessions, ownLogon, audit);
             factors = settings.factors == null ? null : new FactorRoutes(settings, ownLogon, sessions, audit);
             addViews(settings);
             // The routes count people apart from their address, so that a flood from there does not stop them.
@@ -140,7 +139,8 @@ public final class Console implements Monitored, AutoCloseable
         every(1, sessions::tend);
         if (ownLogon != null)
         {
-            every(2, ownLogon::connect);
+            // At once, as logons wait for its first try.
+            every(0, 2, chores, ownLogon::connect);
         }
         if (factors != null)
         {
@@ -148,8 +148,14 @@ public final class Console implements Monitored, AutoCloseable
         }
         if (singleSignOn != null)
         {
-            every(1, singleSignOn::check);
+            every(1, this::checkProvider);
         }
+    }
+
+    /** One round of asking the provider about the people who are due. */
+    void checkProvider() throws InterruptedException
+    {
+        singleSignOn.watch.check();
     }
 
     /** In the order of the navigation. */
@@ -175,7 +181,7 @@ public final class Console implements Monitored, AutoCloseable
         views.add(new DrillsView(settings));
         final AuditAdapters adapters = new AuditAdapters(settings, overview, audit, sessions::onAccessChanged);
         views.add(new AuditView(audit, adapters));
-        every(AUDIT_SECONDS, auditing, () -> adapters.catchUp(Duration.ofSeconds(AUDIT_SECONDS)));
+        every(AUDIT_SECONDS, AUDIT_SECONDS, auditing, () -> adapters.catchUp(Duration.ofSeconds(AUDIT_SECONDS)));
     }
 
     private interface Chore
@@ -185,10 +191,11 @@ public final class Console implements Monitored, AutoCloseable
 
     private void every(final int seconds, final Chore chore)
     {
-        every(seconds, chores, chore);
+        every(seconds, seconds, chores, chore);
     }
 
-    private static void every(final int seconds, final ScheduledExecutorService threads, final Chore chore)
+    private static void every(
+        final int firstSeconds, final int seconds, final ScheduledExecutorService threads, final Chore chore)
     {
         threads.scheduleWithFixedDelay(() ->
         {
@@ -204,7 +211,7 @@ public final class Console implements Monitored, AutoCloseable
             {
                 LOGGER.log(System.Logger.Level.WARNING, "console: " + e);
             }
-        }, seconds, seconds, TimeUnit.SECONDS);
+        }, firstSeconds, seconds, TimeUnit.SECONDS);
     }
 
     /** Where it listens, without a slash at the end. */
@@ -231,6 +238,7 @@ public final class Console implements Monitored, AutoCloseable
     {
         chores.shutdownNow();
         auditing.shutdownNow();
-        CloseHelper.closeAll(server, () -> CloseHelper.closeAll(views), sessions, ownLogon, audit);
+        CloseHelper.closeAll(server, () -> CloseHelper.closeAll(views), sessions, ownLogon, audit,
+            singleSignOn == null ? null : singleSignOn.watch);
     }
 }

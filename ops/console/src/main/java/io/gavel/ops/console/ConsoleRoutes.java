@@ -126,8 +126,7 @@ final class ConsoleRoutes implements Dialect
         }
         if (factors != null)
         {
-            routes.post("/api/factors/{step}",
-                context -> answer(context, () -> factors.take(this, context, requests.body(context))));
+            routes.post("/api/factors/{step}", context -> answer(context, () -> takeFactorStep(context)));
         }
         List.of("css", "js").forEach(type -> routes.get("/factors." + type, context -> context
             .contentType(TYPES.get(type)).result(Resources.bytes(Console.class, "/io/gavel/factor/factors." + type))));
@@ -179,6 +178,14 @@ final class ConsoleRoutes implements Dialect
         }
         return loggedOn(context, session,
             session.person().isConnected() ? "" : "The venue did not answer; the console knew the password.");
+    }
+
+    private Object takeFactorStep(final Context context) throws IOException
+    {
+        final ProviderFactors ofProvider = singleSignOn == null ? null : singleSignOn.factors;
+        final byte[] body = requests.body(context);
+        return ofProvider != null && ofProvider.serves(context) ?
+            ofProvider.take(this, context, body) : factors.take(this, context, body);
     }
 
     /** Writes a refused logon into the audit trail, and gives the refusal back. */
@@ -379,10 +386,15 @@ final class ConsoleRoutes implements Dialect
     static void checkOrigin(final Context context)
     {
         final String origin = context.header("Origin");
-        if (!String.valueOf(context.contentType()).startsWith("application/json") ||
-            origin != null && !origin.replaceFirst("^https?://", "").equals(context.host()))
+        if (!String.valueOf(context.contentType()).startsWith("application/json"))
         {
             throw new ApiException(403, "FORGED", "expected JSON from the console's own page");
+        }
+        if (origin != null && !origin.replaceFirst("^https?://", "").equals(context.host()))
+        {
+            throw new ApiException(403, "FORGED", String.format("expected JSON from the console's own page, but the " +
+                "header Origin is %.100s and Host is %.100s: a proxy must pass Host on with its port", origin,
+                context.host()));
         }
     }
 

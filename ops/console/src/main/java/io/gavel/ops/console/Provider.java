@@ -17,6 +17,7 @@ import com.nimbusds.oauth2.sdk.RefreshTokenGrant;
 import com.nimbusds.oauth2.sdk.ResponseType;
 import com.nimbusds.oauth2.sdk.TokenErrorResponse;
 import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.TokenRevocationRequest;
 import com.nimbusds.oauth2.sdk.auth.ClientAuthentication;
 import com.nimbusds.oauth2.sdk.auth.ClientAuthenticationMethod;
 import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
@@ -42,7 +43,6 @@ import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import io.gavel.gateway.republish.ApiException;
-import io.gavel.schema.Role;
 import io.gavel.settings.Settings;
 import io.gavel.text.HttpBodies;
 
@@ -53,10 +53,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.Date;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -68,8 +69,12 @@ import java.util.concurrent.TimeoutException;
  */
 final class Provider
 {
+    static final int CLOCK_SKEW_SECONDS = 60;
+
     private static final int ANSWER_SECONDS = 5;
-    private static final int CLOCK_SKEW_SECONDS = 60;
+    // Errors that say nothing about a person or his grant.
+    private static final Set<String> OTHER_ERRORS =
+        Set.of("invalid_client", "server_error", "temporarily_unavailable", "slow_down");
 
     private final ProviderSettings settings;
     private final HttpClient http;
@@ -79,20 +84,20 @@ final class Provider
     {
     }
 
-    /** The name is null where the provider gives none. */
-    record Identity(Subject subject, String name, Role role, Grant grant)
-    {
-    }
-
     /** Lets the console ask about somebody again. For one thread at a time. */
     static final class Grant
     {
         private final OIDCProviderMetadata metadata;
-        private RefreshToken token;
+        private volatile RefreshToken token;
 
         private Grant(final OIDCProviderMetadata metadata)
         {
             this.metadata = metadata;
+        }
+
+        boolean hasToken()
+        {
+            return token != null;
         }
     }
 
@@ -103,8 +108,7 @@ final class Provider
         http = (settings.trust == null ? client : client.sslContext(settings.trust)).build();
     }
 
-    /** A fresh attempt has the person authenticate even though the provider still knows his browser. */
-    Attempt begin(final boolean isFresh) throws IOException, ParseException, InterruptedException
+    OIDCProviderMetadata discover() throws IOException, ParseException, InterruptedException
     {
         final OIDCProviderMetadata metadata =
             OIDCProviderMetadata.parse(read(new OIDCProviderConfigurationRequest(settings.issuer).toHTTPRequest()));
@@ -112,13 +116,29 @@ final class Provider
         {
             throw new IOException("expected issuer=" + settings.issuer + ", actual=" + metadata.getIssuer());
         }
+        return metadata;
+    }
+
+    /** A fresh attempt has the person authenticate even though the provider still knows his browser. */
+    Attempt begin(final boolean isFresh, final State state) throws IOException, ParseException, InterruptedException
+    {
+        final OIDCProviderMetadata metadata = discover();
         final CodeVerifier verifier = new CodeVerifier();
         final AuthenticationRequest.Builder request =
             new AuthenticationRequest.Builder(ResponseType.CODE, settings.scope, settings.clientId, settings.consoleUrl)
-            .endpointURI(checked(metadata.getAuthorizationEndpointURI())).state(new State()).nonce(new Nonce())
-            .codeChallenge(verifier, CodeChallengeMethod.S256)
-            .prompt(Prompt.parse((isFresh ? "login " : "") + (settings.asksConsent ? "consent" : "")));
-        return new Attempt(metadata, (isFresh ? request.maxAge(0) : request).build(), verifier, Instant.now());
+            .endpointURI(checked(metadata.getAuthorizationEndpointURI())).state(state).nonce(new Nonce())
+            .codeChallenge(verifier, CodeChallengeMethod.S256);
+        settings.parameters.forEach(request::customParameter);
+        // Entra takes only one prompt. A fresh attempt needs no consent, as the session has a refresh token.
+        if (isFresh)
+        {
+            request.prompt(Prompt.Type.LOGIN).maxAge(0);
+        }
+        else if (settings.asksConsent)
+        {
+            request.prompt(Prompt.Type.CONSENT);
+        }
+        return new Attempt(metadata, request.build(), verifier, Instant.now());
     }
 
     /** The query is that of the address to which the provider has sent the browser back. */
@@ -138,44 +158,57 @@ final class Provider
             answer.toSuccessResponse().getAuthorizationCode(), settings.consoleUrl, attempt.verifier));
         require(tokens.getIDToken() != null, "it has no ID token");
         final IDTokenClaimsSet claims = validate(grant, tokens.getIDToken(), attempt.request.getNonce());
-        // The request has passed through the browser, whose user may have taken max_age out of it.
-        final Date authenticated = claims.getAuthenticationTime();
-        require(attempt.request.getMaxAge() != 0 || authenticated != null &&
-            authenticated.toInstant().isAfter(attempt.begun.minusSeconds(CLOCK_SKEW_SECONDS)),
-            "its auth_time does not show a fresh authentication");
-        require(grant.token != null, "it has no refresh token, by which the console learns of a removal: allow " +
-            "refresh tokens for this client, or set consent=true");
         return identify(claims.getSubject(), claims, tokens, grant);
     }
 
     /** Who he is now. */
-    Identity refresh(final Identity known) throws IOException, ParseException, InterruptedException
+    Identity refresh(final Subject subject, final Grant grant) throws IOException, ParseException, InterruptedException
     {
-        final OIDCTokens tokens = redeem(known.grant, new RefreshTokenGrant(known.grant.token));
-        final IDTokenClaimsSet claims =
-            tokens.getIDToken() == null ? null : validate(known.grant, tokens.getIDToken(), null);
-        require(claims == null || known.subject.equals(claims.getSubject()), "it is about another subject");
-        return identify(known.subject, claims == null ? new ClaimsSet() : claims, tokens, known.grant);
+        final OIDCTokens tokens = redeem(grant, new RefreshTokenGrant(grant.token));
+        final IDTokenClaimsSet claims = tokens.getIDToken() == null ? null : validate(grant, tokens.getIDToken(), null);
+        require(claims == null || subject.equals(claims.getSubject()), "it is about another subject");
+        return identify(subject, claims == null ? new ClaimsSet() : claims, tokens, grant);
+    }
+
+    /** Gives a refresh token back, if the provider has an endpoint for that. */
+    void revoke(final Grant grant) throws IOException, InterruptedException
+    {
+        final URI endpoint = grant.metadata.getRevocationEndpointURI();
+        if (endpoint == null)
+        {
+            return;
+        }
+        final HTTPResponse answer =
+            send(new TokenRevocationRequest(checked(endpoint), client(grant), grant.token).toHTTPRequest());
+        // Google calls a token that is void already an invalid one.
+        if (!answer.indicatesSuccess() && !"invalid_token".equals(ErrorObject.parse(answer).getCode()))
+        {
+            throw new IOException("status " + answer.getStatusCode() + " from " + endpoint);
+        }
+    }
+
+    private ClientAuthentication client(final Grant grant)
+    {
+        final List<ClientAuthenticationMethod> methods = grant.metadata.getTokenEndpointAuthMethods();
+        return methods == null || methods.contains(ClientAuthenticationMethod.CLIENT_SECRET_BASIC) ?
+            new ClientSecretBasic(settings.clientId, settings.secret) :
+            new ClientSecretPost(settings.clientId, settings.secret);
     }
 
     private OIDCTokens redeem(final Grant grant, final AuthorizationGrant proof)
         throws IOException, ParseException, InterruptedException
     {
-        final List<ClientAuthenticationMethod> methods = grant.metadata.getTokenEndpointAuthMethods();
-        final ClientAuthentication client =
-            methods == null || methods.contains(ClientAuthenticationMethod.CLIENT_SECRET_BASIC) ?
-            new ClientSecretBasic(settings.clientId, settings.secret) :
-            new ClientSecretPost(settings.clientId, settings.secret);
         final HTTPResponse answer = send(new TokenRequest.Builder(
-            checked(grant.metadata.getTokenEndpointURI()), client, proof).build().toHTTPRequest());
+            checked(grant.metadata.getTokenEndpointURI()), client(grant), proof).build().toHTTPRequest());
         if (!answer.indicatesSuccess())
         {
             final ErrorObject error = TokenErrorResponse.parse(answer).getErrorObject();
-            if (OAuth2Error.INVALID_GRANT.equals(error))
+            if (isAboutGrant(error, answer.getStatusCode()))
             {
                 throw refusal(error);
             }
-            throw new IOException("status " + answer.getStatusCode() + " for a token, error=" + error.getCode());
+            throw new IOException("status " + answer.getStatusCode() + " for a token, error=" + error.getCode() +
+                (OAuth2Error.INVALID_CLIENT.equals(error) ? ": check client.id and the secret" : ""));
         }
         final OIDCTokens tokens = OIDCTokenResponse.parse(answer).getOIDCTokens();
         // The old one may be void now, even if a later step fails.
@@ -183,22 +216,43 @@ final class Provider
         return tokens;
     }
 
+    // For a token that no longer counts, Dex says invalid_request, and Entra may say interaction_required.
+    private static boolean isAboutGrant(final ErrorObject error, final int status)
+    {
+        return OAuth2Error.INVALID_GRANT.equals(error) ||
+            status == HTTPResponse.SC_BAD_REQUEST && error.getCode() != null && !OTHER_ERRORS.contains(error.getCode());
+    }
+
+    JWKSet keys(final OIDCProviderMetadata metadata) throws IOException, InterruptedException
+    {
+        final String mend = "choose a signing key for this client at the provider";
+        try
+        {
+            final JWKSet keys =
+                JWKSet.parse(read(new HTTPRequest(HTTPRequest.Method.GET, checked(metadata.getJWKSetURI()))));
+            if (keys.isEmpty())
+            {
+                throw new IOException("it publishes no key: " + mend);
+            }
+            return keys;
+        }
+        catch (final java.text.ParseException e)
+        {
+            throw new IOException("its keys can't be read (" + e.getMessage() + "): " + mend, e);
+        }
+    }
+
     // The keys are read each time. So a new key works at once, and a withdrawn one never.
     private IDTokenClaimsSet validate(final Grant grant, final JWT token, final Nonce nonce)
         throws IOException, InterruptedException
     {
+        final JWKSet keys = keys(grant.metadata);
         try
         {
-            final JWKSet keys =
-                JWKSet.parse(read(new HTTPRequest(HTTPRequest.Method.GET, checked(grant.metadata.getJWKSetURI()))));
             final IDTokenValidator validator = new IDTokenValidator(settings.issuer, settings.clientId,
                 new JWSVerificationKeySelector<>(JWSAlgorithm.Family.SIGNATURE, new ImmutableJWKSet<>(keys)), null);
             validator.setMaxClockSkew(CLOCK_SKEW_SECONDS);
             return validator.validate(token, nonce);
-        }
-        catch (final java.text.ParseException e)
-        {
-            throw new IOException("its keys can't be read: " + e.getMessage(), e);
         }
         catch (final BadJOSEException | JOSEException e)
         {
@@ -210,27 +264,19 @@ final class Provider
     private Identity identify(final Subject subject, final ClaimsSet signed, final OIDCTokens tokens, final Grant grant)
         throws IOException, ParseException, InterruptedException
     {
-        final ClaimsSet claims = new ClaimsSet();
+        final Map<String, Object> claims = new HashMap<>();
         final URI more = grant.metadata.getUserInfoEndpointURI();
-        if (more != null &&
-            (signed.getClaim(settings.groupsClaim) == null || signed.getClaim(settings.nameClaim) == null))
+        if (more != null && settings.neededClaims().anyMatch(claim -> signed.getClaim(claim) == null))
         {
             final UserInfo info =
                 UserInfo.parse(read(new UserInfoRequest(checked(more), tokens.getAccessToken()).toHTTPRequest()));
             require(subject.equals(info.getSubject()), "it is about another subject");
-            claims.putAll(info);
+            claims.putAll(info.toJSONObject());
+            // Only the ID token's nonce ties a time to this attempt.
+            claims.remove(Identity.AUTH_TIME);
         }
-        claims.putAll(signed);
-        final Object groups = claims.getClaim(settings.groupsClaim);
-        final Role role = settings.roleOf(groups instanceof List<?> list ? list : Collections.singleton(groups));
-        final String name = claims.getStringClaim(settings.nameClaim);
-        if (role == null)
-        {
-            throw new ApiException(403, "NOT_PERMITTED", "the provider's claim '" + settings.groupsClaim + "' puts " +
-                Objects.requireNonNullElse(name, subject) + " into no group of operators or risk officers: expected " +
-                settings.groupNames());
-        }
-        return new Identity(subject, name, role, grant);
+        claims.putAll(signed.toJSONObject());
+        return new Identity(settings, subject, claims, grant);
     }
 
     private String read(final HTTPRequest request) throws IOException, InterruptedException
@@ -278,7 +324,7 @@ final class Provider
         return endpoint;
     }
 
-    private static void require(final boolean holds, final String fault)
+    static void require(final boolean holds, final String fault)
     {
         if (!holds)
         {
@@ -286,7 +332,7 @@ final class Provider
         }
     }
 
-    private static ApiException invalid(final String fault)
+    static ApiException invalid(final String fault)
     {
         return new ApiException(403, "INVALID_ANSWER", "the provider's answer is not valid: " + fault);
     }

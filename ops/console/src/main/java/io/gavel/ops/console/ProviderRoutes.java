@@ -1,11 +1,12 @@
 package io.gavel.ops.console;
 
 import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.id.State;
 import io.gavel.cache.RecentMap;
+import io.gavel.client.StaffLogon;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.console.Provider.Attempt;
-import io.gavel.ops.console.Provider.Identity;
 import io.gavel.ops.console.Sessions.Session;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.http.TradingJson;
@@ -17,6 +18,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 
@@ -25,6 +27,7 @@ final class ProviderRoutes
 {
     private static final int VISITS_MAX = 2_000;
     private static final Duration VISIT_MAX = Duration.ofMinutes(10);
+    private static final Duration ADMISSION_MAX = Duration.ofMinutes(1);
 
     private final ConsoleRoutes console;
     private final Requests requests;
@@ -86,7 +89,7 @@ final class ProviderRoutes
             "for single sign-on, open the console at " + url);
         final Session session = context.attribute(ConsoleRoutes.SESSION);
         final boolean isAgain = session != null && Proof.PROVIDER.equals(session.proof().method());
-        final Attempt attempt = ask(() -> signOn.provider.begin(isAgain));
+        final Attempt attempt = ask(() -> signOn.provider.begin(isAgain, new State()));
         final String id = Secrets.random();
         visits.put(id, new Visit(attempt, isAgain ? session : null, sessions.now().plus(VISIT_MAX)));
         ConsoleRoutes.setCookie(context, cookieName(context), id + "; Max-Age=" + VISIT_MAX.toSeconds());
@@ -103,13 +106,27 @@ final class ProviderRoutes
             throw new ApiException(403, "NOT_BEGUN", "this browser has begun no logon, or too long ago: try again");
         }
         final Identity identity = ask(() -> signOn.provider.finish(visit.attempt, query));
-        if (visit.session != null)
+        // Even where he is refused now, as the provider may have dropped the token of his other sessions.
+        signOn.watch.keep(identity, ADMISSION_MAX);
+        if (visit.session == null)
         {
-            signOn.proveAgain(visit.session, identity, console.address(context));
-            return Map.of();
+            return logOn(context, identity);
         }
-        return console.loggedOn(context, signOn.logOn(identity, console.address(context)),
-            "By single sign-on as " + identity.name() + ", subject " + identity.subject() + ".");
+        identity.requireAuthenticationSince(visit.attempt.begun());
+        signOn.proveAgain(visit.session, identity, console.address(context));
+        return Map.of();
+    }
+
+    private Object logOn(final Context context, final Identity identity) throws IOException
+    {
+        identity.requireRefreshToken();
+        final Optional<StaffLogon> found = signOn.find(identity);
+        if (signOn.factors != null && found.isPresent() && found.get().factorId() == 0)
+        {
+            return signOn.factors.askForFirst(identity, found.get());
+        }
+        return console.loggedOn(
+            context, signOn.logOn(identity, found, console.address(context)), SingleSignOn.note(identity));
     }
 
     private <T> T ask(final Question<T> question) throws InterruptedException

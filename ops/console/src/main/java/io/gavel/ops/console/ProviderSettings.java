@@ -14,7 +14,9 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,7 +27,12 @@ final class ProviderSettings
 {
     static final List<String> KEYS = List.of("issuer", "client.id", "client.secret.file", "console.url",
         "groups.operator", "groups.risk.officer", "groups.claim", "name.claim", "scope", "consent", "ca.file",
-        "outage.minutes");
+        "outage.minutes", "name.domain", "required.claims", "parameters", "fresh.proof");
+
+    // The console sets these, or relies on their absence.
+    private static final List<String> OWN_PARAMETERS = List.of("response_type", "response_mode", "client_id",
+        "redirect_uri", "scope", "state", "nonce", "code_challenge", "code_challenge_method", "prompt", "max_age",
+        "request", "request_uri");
 
     final Issuer issuer;
     final ClientID clientId;
@@ -34,6 +41,14 @@ final class ProviderSettings
     final URI consoleUrl;
     final String groupsClaim;
     final String nameClaim;
+    /** Whose addresses become names without it; empty for none. */
+    final String nameDomain;
+    /** The values that everybody's claims must have. */
+    final Map<String, String> requiredClaims;
+    /** Further ones for the provider's logon page. */
+    final Map<String, String> parameters;
+    /** Whether a second factor at the console, and not the provider, shows who moves money. */
+    final boolean asksFactor;
     final Scope scope;
     final boolean asksConsent;
     /** Null for the JDK's authorities. */
@@ -63,11 +78,20 @@ final class ProviderSettings
         filled(settings, "client.secret.file", "");
         secret = new Secret(settings.secret("client.secret.file", directory));
         consoleUrl = URI.create(url(settings, "console.url").replaceFirst("/*$", "/"));
-        operators = groups(settings, "groups.operator");
-        riskOfficers = groups(settings, "groups.risk.officer");
+        operators = items(settings, "groups.operator");
+        riskOfficers = items(settings, "groups.risk.officer");
         settings.check(!operators.isEmpty() || !riskOfficers.isEmpty(), "groups.operator", "at least one group");
         groupsClaim = filled(settings, "groups.claim", "groups");
         nameClaim = filled(settings, "name.claim", "preferred_username");
+        nameDomain = settings.text("name.domain", "");
+        settings.check(nameDomain.matches("[A-Za-z0-9.-]*"), "name.domain", "a domain such as example.com");
+        requiredClaims = pairs(settings, "required.claims");
+        parameters = pairs(settings, "parameters");
+        settings.check(OWN_PARAMETERS.stream().noneMatch(parameters::containsKey), "parameters",
+            "none of " + String.join(", ", OWN_PARAMETERS));
+        final String freshProof = settings.text("fresh.proof", Proof.PROVIDER);
+        asksFactor = Proof.FACTOR.equals(freshProof);
+        settings.check(asksFactor || Proof.PROVIDER.equals(freshProof), "fresh.proof", "provider or factor");
         scope = Scope.parse("openid " + settings.text("scope", "profile offline_access"));
         asksConsent = settings.bool("consent", "false");
         trust = settings.text("ca.file", "").isEmpty() ? null : settings.trusting("ca.file", directory);
@@ -77,8 +101,16 @@ final class ProviderSettings
     /** Null for none. */
     Role roleOf(final Collection<?> groups)
     {
-        return operators.stream().anyMatch(groups::contains) ? Role.OPERATOR :
-            riskOfficers.stream().anyMatch(groups::contains) ? Role.RISK_OFFICER : null;
+        if (operators.stream().anyMatch(groups::contains))
+        {
+            return Role.OPERATOR;
+        }
+        return riskOfficers.stream().anyMatch(groups::contains) ? Role.RISK_OFFICER : null;
+    }
+
+    Stream<String> neededClaims()
+    {
+        return Stream.concat(Stream.of(groupsClaim, nameClaim), requiredClaims.keySet().stream());
     }
 
     /** Each in quotes, which shows where a comma was taken for part of a name. */
@@ -109,8 +141,21 @@ final class ProviderSettings
         return settings.text(key, missing);
     }
 
+    private static Map<String, String> pairs(final Settings settings, final String key)
+    {
+        final Map<String, String> pairs = new LinkedHashMap<>();
+        for (final String item : items(settings, key))
+        {
+            final List<String> parts = Stream.of(item.split("=", 2)).map(TextFile::strip).toList();
+            final boolean isNewPair = parts.size() == 2 && !parts.contains("") && !pairs.containsKey(parts.get(0));
+            settings.check(isNewPair, key, "name=value, separated by semicolons, and each name once");
+            pairs.put(parts.get(0), parts.get(1));
+        }
+        return pairs;
+    }
+
     // A group of a directory service has commas in its name.
-    private static List<String> groups(final Settings settings, final String key)
+    private static List<String> items(final Settings settings, final String key)
     {
         return Stream.of(settings.text(key, "").split(";")).map(TextFile::strip).filter(it -> !it.isEmpty()).toList();
     }

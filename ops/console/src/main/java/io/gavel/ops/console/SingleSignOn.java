@@ -1,94 +1,112 @@
 package io.gavel.ops.console;
 
-import com.nimbusds.oauth2.sdk.ParseException;
 import io.gavel.client.AdminReport;
 import io.gavel.client.StaffDesk;
 import io.gavel.client.StaffLogon;
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.console.AuditTrail.Outcome;
-import io.gavel.ops.console.Provider.Identity;
 import io.gavel.ops.console.Sessions.Session;
-import io.gavel.schema.AdmitStaffEncoder;
+import io.gavel.schema.LogonKind;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Optional;
 
-/** Gives the provider's people sessions, which last only while it goes on confirming them. For any thread. */
+import static io.gavel.ops.console.Identity.refusal;
+
+/** Finds the provider's people at the venue, and gives them sessions. For any thread. */
 final class SingleSignOn
 {
-    private static final Duration CHECK = Duration.ofMinutes(1);
-    private static final System.Logger LOGGER = System.getLogger(SingleSignOn.class.getName());
-
     final ProviderSettings settings;
     final Provider provider;
+    final ProviderWatch watch;
+    /** Null where the provider gives the fresh proof. */
+    final ProviderFactors factors;
 
     private final Sessions sessions;
     private final OwnLogon console;
     private final AuditTrail audit;
-    private final Map<Session, Watch> watches = new ConcurrentHashMap<>();
 
-    private record Watch(Identity identity, String address, Instant asked)
+    SingleSignOn(final Console.Settings all, final Sessions sessions, final OwnLogon console, final AuditTrail audit)
     {
-    }
-
-    SingleSignOn(
-        final ProviderSettings settings, final Sessions sessions, final OwnLogon console, final AuditTrail audit)
-    {
-        this.settings = settings;
+        settings = new ProviderSettings(all.singleSignOn);
+        if (settings.asksFactor && all.factors == null)
+        {
+            throw new CommandFailure(
+                all.singleSignOn + ": fresh.proof=factor needs --factor-key-file", Errors.WRONG_ARGUMENT, null);
+        }
         this.sessions = sessions;
         this.console = Objects.requireNonNull(console, "single sign-on needs the console's own password");
         this.audit = audit;
         provider = new Provider(settings);
+        watch = new ProviderWatch(provider, settings.outage, sessions, audit);
+        factors = settings.asksFactor ? new ProviderFactors(all, this, console, sessions, audit) : null;
     }
 
-    /** While the venue is away, it takes only those whose name at the venue it knows. */
-    Session logOn(final Identity identity, final String address) throws IOException
+    /** Adds a newcomer. While the venue is away, it is empty for those who came lately, and refuses all others. */
+    Optional<StaffLogon> find(final Identity identity)
     {
-        final String origin = settings.issuer + " " + identity.subject();
+        try
+        {
+            return Optional.of(ConsoleRoutes.refusing(() -> admit(identity)));
+        }
+        catch (final ApiException e)
+        {
+            if (e.httpStatus() != 503 || sessions.known().nameFrom(origin(identity)).isEmpty())
+            {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Begins a session that lasts while the provider confirms him. */
+    Session logOn(final Identity identity, final Optional<StaffLogon> found, final String address) throws IOException
+    {
         // The provider may only have recognised his browser, so this is not fresh.
-        final Proof proof = new Proof(Proof.PROVIDER, Instant.EPOCH);
+        final Proof proof = factors == null ? new Proof(Proof.PROVIDER, Instant.EPOCH) :
+            new Proof(Proof.FACTOR, Instant.EPOCH, found.map(StaffLogon::factorId).orElse(0L));
         proof.holdUntil(sessions.now().plus(settings.outage));
         final Pass pass = new Pass(console, () -> admit(identity));
-        final Session session = sessions.vouch(nameAtVenue(identity, origin, pass), identity.role(), pass, proof);
-        watches.put(session, new Watch(identity, address, sessions.now()));
+        found.ifPresent(pass::holder);
+        final String name = found.map(StaffLogon::name).or(() -> sessions.known().nameFrom(origin(identity)))
+            .orElseThrow(Person::venueAway);
+        final Session session = sessions.vouch(name, identity.role(), pass, proof);
+        watch.add(session, identity, address);
         if (session.person().isConnected())
         {
-            sessions.known().remember(session.person(), Secrets.random(), origin);
+            sessions.known().remember(session.person(), Secrets.random(), origin(identity));
         }
         return session;
     }
 
-    private String nameAtVenue(final Identity identity, final String origin, final Pass pass)
+    /** For the audit trail's row of a logon. */
+    static String note(final Identity identity)
     {
-        try
-        {
-            final StaffLogon logon = ConsoleRoutes.refusing(() -> admit(identity));
-            pass.holder(logon);
-            return logon.name();
-        }
-        catch (final ApiException e)
-        {
-            return sessions.known().nameFrom(origin).filter(name -> e.httpStatus() == 503).orElseThrow(() -> e);
-        }
+        return "By single sign-on as " + identity.name() + ", subject " + identity.subject() + ".";
+    }
+
+    private String origin(final Identity identity)
+    {
+        return settings.issuer + " " + identity.subject();
     }
 
     private StaffLogon admit(final Identity identity)
     {
-        if (identity.name() == null || identity.name().isEmpty())
-        {
-            throw refusal("the provider gives no claim '" + settings.nameClaim + "' for " + identity.subject());
-        }
-        final String plain = identity.name().replaceAll("[^A-Za-z0-9._-]", "_");
-        final String name = plain.substring(0, Math.min(plain.length(), AdmitStaffEncoder.nameLength()));
+        final Role role = identity.role();
+        final String wanted = identity.nameForVenue();
         final StaffDesk desk = console.desk("single sign-on");
+        final String name = spelledAsAtVenue(wanted, identity, Call.await(desk.list()).logons());
         final AdminReport report =
-            Call.await(desk.admit(name, settings.issuer.getValue(), identity.subject().getValue(), identity.role()));
+            Call.await(desk.admit(name, settings.issuer.getValue(), identity.subject().getValue(), role));
         if (report.rejectReason() == RejectReason.DUPLICATE_NAME)
         {
             // A made-up name would let somebody who also has a password approve his own withdrawal.
@@ -102,81 +120,47 @@ final class SingleSignOn
             .orElseThrow(() -> refusal("the venue has taken " + name + " off its staff"));
     }
 
+    // The venue hands a name over only as it is spelled there, but takes any other case of it for a clash.
+    private String spelledAsAtVenue(final String name, final Identity identity, final List<StaffLogon> staff)
+    {
+        final Optional<StaffLogon> same = ofProvider(name, staff);
+        final boolean hasSignedOn = same.filter(logon -> !logon.isUnclaimed()).isPresent();
+        if (!hasSignedOn && settings.nameDomain.isEmpty() && identity.name().contains("@"))
+        {
+            // Rita of any domain must not become rita, and the real one must not become a second operator.
+            final String beforeDomain = Identity.fitted(identity.name().substring(0, identity.name().indexOf('@')));
+            ofProvider(beforeDomain, staff).filter(logon -> logon.isUnclaimed() && !logon.isDisabled())
+                .ifPresent(logon ->
+                {
+                    throw refusal("the venue keeps the name " + logon.name() + " for somebody of the provider, and " +
+                        "can't tell whether that is " + identity.name() + ": have an operator set name.domain");
+                });
+        }
+        return same.map(StaffLogon::name).orElse(name);
+    }
+
+    // The first rules allowed names that differ only in case.
+    private static Optional<StaffLogon> ofProvider(final String name, final List<StaffLogon> staff)
+    {
+        return staff.stream().filter(each -> each.kind() == LogonKind.PROVIDER && each.name().equalsIgnoreCase(name))
+            .max(Comparator.comparing(each -> each.name().equals(name)));
+    }
+
     /** Takes a fresh authentication, if it is that of the session's own person. */
     void proveAgain(final Session session, final Identity identity, final String address)
     {
-        final Watch watch = watches.get(session);
-        if (watch == null)
+        final String name = session.person().name();
+        if (!watch.subjectOf(session).orElseThrow(() -> refusal("the session has ended meanwhile: log on"))
+            .equals(identity.subject()))
         {
-            throw refusal("the session has ended meanwhile: log on");
+            throw refusal("the session is of " + name + ", but somebody else has signed in");
         }
-        if (!watch.identity.subject().equals(identity.subject()))
+        if (identity.role() != session.person().role())
         {
-            throw refusal("the session is of " + session.person().name() + ", but somebody else has signed in");
+            throw refusal("the provider's groups now make " + name + " " + identity.role());
         }
-        confirm(session, watch.identity, identity);
-        audit.note(session.person().name(), address, "Prove again", "single sign-on", Outcome.DONE, "");
-        watches.put(session, new Watch(identity, address, sessions.now()));
-        session.proof().renew(sessions.now());
-    }
-
-    /** Asks the provider about each session once a minute. For one thread. */
-    void check() throws InterruptedException
-    {
-        for (final Session session : watches.keySet())
-        {
-            final Watch watch = watches.get(session);
-            if (session.proof().hasEnded(sessions.now()))
-            {
-                end(session, "the provider has not answered for " + settings.outage.toMinutes() + " minutes");
-            }
-            else if (sessions.find(session.id(), false) == null)
-            {
-                watches.remove(session);
-            }
-            else if (Duration.between(watch.asked, sessions.now()).abs().compareTo(CHECK) >= 0 &&
-                watches.replace(session, watch, new Watch(watch.identity, watch.address, sessions.now())))
-            {
-                ask(session, watch.identity);
-            }
-        }
-    }
-
-    private void ask(final Session session, final Identity known) throws InterruptedException
-    {
-        try
-        {
-            confirm(session, known, provider.refresh(known));
-        }
-        catch (final ApiException e)
-        {
-            end(session, e.getMessage());
-        }
-        catch (final IOException | ParseException e)
-        {
-            LOGGER.log(System.Logger.Level.WARNING,
-                "the identity provider does not confirm " + session.person().name() + ": " + e.getMessage());
-        }
-    }
-
-    private void confirm(final Session session, final Identity known, final Identity now)
-    {
-        if (now.role() != known.role())
-        {
-            throw refusal("the provider's groups now make " + session.person().name() + " " + now.role());
-        }
+        audit.note(name, address, "Prove again", "single sign-on", Outcome.DONE, "");
         session.proof().holdUntil(sessions.now().plus(settings.outage));
-    }
-
-    private void end(final Session session, final String why)
-    {
-        sessions.end(session);
-        final String address = watches.remove(session).address;
-        audit.note(session.person().name(), address, "Log off", "single sign-on", Outcome.DONE, why);
-    }
-
-    private static ApiException refusal(final String message)
-    {
-        return new ApiException(403, "NOT_PERMITTED", message);
+        session.proof().renew(sessions.now());
     }
 }

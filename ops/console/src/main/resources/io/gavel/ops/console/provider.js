@@ -1,8 +1,10 @@
 // Single sign-on. The page goes to the provider, which sends it back with a code. The page then posts that code,
 // because a browser sends no strict cookie with a visit that another site has caused.
 import {post, provers} from './api.js';
+import {finishLogon} from './factor.js';
 
 const LEFT = 'left-for-provider';
+const STATE_OF_CHECK = 'check.';
 
 /**
  * Where the person was, and the action that he had begun.
@@ -31,14 +33,19 @@ export async function visitProvider(place)
 export async function returnFromProvider()
 {
     const query = location.search.slice(1);
-    if (!new URLSearchParams(query).has('state'))
+    const state = new URLSearchParams(query).get('state');
+    if (state === null)
     {
         return {};
+    }
+    if (state.startsWith(STATE_OF_CHECK))
+    {
+        throw new Error('If your own ./gavel staff check-provider waits for it, paste this page\'s address there.');
     }
     const place = JSON.parse(sessionStorage.getItem(LEFT) ?? '{}');
     sessionStorage.removeItem(LEFT);
     history.replaceState(null, '', location.pathname + (place.hash ?? ''));
-    await post('provider/finish', {query});
+    await post('provider/finish', {query}).then(finishLogon);
     return place;
 }
 
