@@ -169,6 +169,8 @@ public enum Feature
     RECORDED_REFUSALS(22),
     /** A venue can demand two people for money and access, and notes when a safeguard of staff logons is loosened. */
     TWO_PERSON_CONTROL(22),
+    /** Somebody who comes from the identity provider can have a second factor at the console. */
+    PROVIDER_FACTORS(22),
     /** An LEI with the check digits 00, 01 or 99 is refused. */
     STRICT_LEIS(22),
     /** A repeated identity check does not undo a later decision. */

@@ -169,6 +169,7 @@ public final class Examples
         staff logon operator SERVICE --why "courier and backup"
         staff logon sealed EMERGENCY --why "password is in the safe"
         staff demand on --why "security policy"
+        staff check-provider sso.properties
         staff reset-factor rita --why "lost her phone"
         staff two-person on --participant olga --why "going live"
         proposal list --participant rita
