@@ -154,6 +154,21 @@ public final class GavelOperator
     }
 
     /**
+     * Opens a venue that a restore has left closed. Needs behaviour 22. Each shard is opened by itself: call it on
+     * {@link GavelClient#shard(int)}.
+     */
+    public CompletableFuture<AdminReport> openVenue()
+    {
+        return submit(message(new OpenVenueEncoder()).why(why));
+    }
+
+    /** Says that the restrictions which a restore has lost are repeated. Otherwise like {@link #openVenue()}. */
+    public CompletableFuture<AdminReport> endRestoreReview()
+    {
+        return submit(message(new EndRestoreReviewEncoder()).why(why));
+    }
+
+    /**
      * Lets one shard trade although it may have missed a stop, until its {@link ShardDesk#setLease lease} is next
      * renewed. Call it on {@link GavelClient#shard(int)}, or on a client of that shard's own members.
      */

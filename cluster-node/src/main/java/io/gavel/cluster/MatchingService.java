@@ -242,8 +242,8 @@ final class MatchingService implements NodeService
                     powerCuts.goBack(termBaseLogPosition) : lostHistory();
             }
             final int epochBefore = exchange.venue().lineage().epoch();
-            exchange.onNewLeadershipTerm(
-                timestamp, NodeBuild.behaviourVersionMax(appVersion), NodeBuild.restores(appVersion));
+            exchange.onNewLeadershipTerm(timestamp, NodeBuild.behaviourVersionMax(appVersion),
+                NodeBuild.restores(appVersion), NodeBuild.closedRestore(appVersion));
             final Epochs epochs = exchange.venue().lineage().events();
             if (epochBefore != epochs.current() && logPosition > logEndAtStart && timestamp >= bornNs)
             {
@@ -251,6 +251,7 @@ final class MatchingService implements NodeService
                     epochs.afterSeq() + " are void");
             }
             room.look(exchange.venue());
+            figures.restore().look(exchange.venue());
             catchUp.onTermBegun(leadershipTermId);
             applied();
         }
@@ -423,6 +424,7 @@ final class MatchingService implements NodeService
             figures.shards().look(exchange.venue());
             figures.funding().look(exchange.venue());
             figures.emergency().look(exchange.venue());
+            figures.restore().look(exchange.venue());
             snapshots.poll(exchange.venue());
             room.poll(exchange.venue(), System.nanoTime());
             figures.trades(exchange.venue().matchId() - matchIdAtStart);

@@ -35,6 +35,11 @@ import java.util.zip.CRC32;
  */
 public record NodeBuild(String id, int major, int behaviourVersionMax)
 {
+    /** The log has seven bits for the restore that leaves the venue closed. */
+    public static final int CLOSED_RESTORE_MAX = 127;
+
+    // Aeron ignores the highest byte of an application version. A leader's announcement uses its lowest bit.
+    private static final int CLOSED_RESTORE_SHIFT = 25;
     private static final String RESOURCE = "build.properties";
     private static final String MAJOR = "gavel.build.major";
     private static final String BEHAVIOUR = "gavel.build.behaviour.version.max";
@@ -121,6 +126,18 @@ public record NodeBuild(String id, int major, int behaviourVersionMax)
     public int appVersion(final int restores)
     {
         return appVersion() + restores;
+    }
+
+    /** The same where one of those restores, counted from 1, leaves the venue closed; 0 for none. */
+    public int appVersion(final int restores, final int closedRestore)
+    {
+        return appVersion(restores) | closedRestore << CLOSED_RESTORE_SHIFT;
+    }
+
+    /** That restore, by a leader's appVersion. */
+    public static int closedRestore(final int appVersion)
+    {
+        return appVersion >>> CLOSED_RESTORE_SHIFT;
     }
 
     /**

@@ -261,7 +261,7 @@ final class NodeRunner implements NodeHost
         final boolean isPossible = switch (order.step())
         {
             case SNAPSHOT, RESTART -> NodeState.RUNNING == state;
-            case PREPARE, PREPARE_EPOCH -> NodeState.STANDBY == state;
+            case PREPARE, PREPARE_EPOCH, PREPARE_CLOSED -> NodeState.STANDBY == state;
             case HOLD -> NodeState.RUNNING == state || NodeState.WAITING == state;
             case TAKE, TAKE_IN_DOUBT -> mayTake(order.seat());
             case RESUME -> NodeState.HELD == state || NodeState.PREPARED == state || NodeState.WAITING == state;
@@ -276,9 +276,9 @@ final class NodeRunner implements NodeHost
             {
                 return node.requestSnapshot() ? "" : "it does not lead, or is taking a snapshot already";
             }
-            case PREPARE, PREPARE_EPOCH ->
+            case PREPARE, PREPARE_EPOCH, PREPARE_CLOSED ->
             {
-                return prepare(NodeOrder.Step.PREPARE_EPOCH == order.step());
+                return prepare(order.step());
             }
             case HOLD -> hold(order.seat().heldFor());
             case TAKE, TAKE_IN_DOUBT -> take(order.seat(), NodeOrder.Step.TAKE_IN_DOUBT == order.step());
@@ -313,11 +313,18 @@ final class NodeRunner implements NodeHost
         };
     }
 
-    private String prepare(final boolean beginsEpoch)
+    private String prepare(final NodeOrder.Step step)
     {
         try
         {
-            copy.prepare(beginsEpoch);
+            if (NodeOrder.Step.PREPARE_CLOSED == step)
+            {
+                copy.prepareClosed();
+            }
+            else
+            {
+                copy.prepare(NodeOrder.Step.PREPARE_EPOCH == step);
+            }
             rest(NodeState.PREPARED);
             return "";
         }

@@ -8,6 +8,7 @@ import io.gavel.cluster.metrics.CommandTimes;
 import io.gavel.cluster.metrics.EmergencyFigures;
 import io.gavel.cluster.metrics.FundingFigures;
 import io.gavel.cluster.metrics.Hops;
+import io.gavel.cluster.metrics.RestoreFigures;
 import io.gavel.cluster.metrics.ShardFigures;
 import io.gavel.cluster.metrics.TableUse;
 import io.gavel.cluster.warmup.WarmUp;
@@ -43,6 +44,7 @@ final class NodeStats
     private final CapacityUse capacity = new CapacityUse();
     private final ShardFigures shards = new ShardFigures();
     private final FundingFigures funding = new FundingFigures();
+    private final RestoreFigures restore = new RestoreFigures();
     private final EmergencyFigures emergency = new EmergencyFigures();
     private final StartTimes startTimes;
     private final AtomicLong serviceLogPosition = new AtomicLong();
@@ -154,6 +156,11 @@ final class NodeStats
     FundingFigures funding()
     {
         return funding;
+    }
+
+    RestoreFigures restore()
+    {
+        return restore;
     }
 
     EmergencyFigures emergency()

@@ -191,6 +191,8 @@ final class NodeStatus implements AutoCloseable
         figures.snapshotTimes().appendTo(json);
         figures.startTimes().appendTo(json);
         figures.warmUp().appendTo(json);
+        json.put("closedAfterRestore", figures.restore().isClosed());
+        json.put("restoreAwaitsReview", figures.restore().awaitsReview());
         figures.shards().appendTo(json);
         json.put("emergencyLogon", figures.emergency().isInUse(figures.logClock().timeNs()));
         figures.funding().appendTo(json);

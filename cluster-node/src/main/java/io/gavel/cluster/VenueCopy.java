@@ -34,6 +34,12 @@ public interface VenueCopy extends AutoCloseable
     /** Stops copying, and makes a node's directory on the disk of the data directory. */
     void prepare(boolean beginsEpoch) throws IOException;
 
+    /** The same for a new epoch, in which the venue is closed until an operator opens it. */
+    default void prepareClosed() throws IOException
+    {
+        throw new NodeException("this kind of copy can't leave the venue closed");
+    }
+
     /** Puts that directory into place, with its seat. */
     void publish(Seat seat, boolean isInDoubt) throws IOException;
 

@@ -317,6 +317,17 @@ public final class Exchange
      */
     public void onNewLeadershipTerm(final long nowNs, final int behaviourVersionMax, final int restores)
     {
+        onNewLeadershipTerm(nowNs, behaviourVersionMax, restores, 0);
+    }
+
+    /**
+     * The same for a leader whose files may be of a restore that leaves the venue closed.
+     *
+     * @param closedRestore which restore that is, from 1; 0 for none. A power cut hides it in the count of restores.
+     */
+    public void onNewLeadershipTerm(
+        final long nowNs, final int behaviourVersionMax, final int restores, final int closedRestore)
+    {
         venue.behaviour().leaderVersionMax(behaviourVersionMax);
         final boolean isNew = 0 == venue.timeNs();
         venue.advanceTime(nowNs);
@@ -331,6 +342,7 @@ public final class Exchange
         {
             final int previous = lineage.epoch();
             shards.onRestore();
+            awaitOperator(restores, closedRestore == lineage.events().restores().size() + 1);
             lineage.begin(venue.eventSeq(), venue.matchId());
             events.begin(new EpochBeganEncoder()).venueId(lineage.venueId()).epoch(lineage.epoch())
                 .previousEpoch(previous);
@@ -338,6 +350,17 @@ public final class Exchange
         }
         absence.onNewTerm();
         connections.onNewLeadershipTerm();
+    }
+
+    // A venue comes back from a power cut by itself.
+    private void awaitOperator(final int restores, final boolean closes)
+    {
+        final boolean isAfterPowerCut = Lineage.RESTORES_MAX == restores && !closes;
+        if (venue.behaviour().has(Feature.CLOSED_RESTORES) && !isAfterPowerCut)
+        {
+            venue.afterRestore().awaitsReview = true;
+            venue.afterRestore().closed(closes || venue.afterRestore().isClosed());
+        }
     }
 
     /** Writes the whole state, from the header to the end record. */

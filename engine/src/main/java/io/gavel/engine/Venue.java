@@ -21,6 +21,7 @@ import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.risk.WorthLimits;
 import io.gavel.engine.session.Sessions;
 import io.gavel.engine.trade.TradeHistory;
+import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import io.gavel.venue.Feature;
@@ -47,6 +48,7 @@ public final class Venue
     private final WorthLimits accountWorth;
     private final WorthLimits participantWorth;
     private final KillSwitches killSwitches = new KillSwitches();
+    private final AfterRestore afterRestore = new AfterRestore(killSwitches);
     private final FeeSchedule fees = new FeeSchedule(participants.ids());
     private final RequestKeys requestKeys = new RequestKeys();
     private final TradeHistory trades;
@@ -197,6 +199,23 @@ public final class Venue
         return lineage;
     }
 
+    public AfterRestore afterRestore()
+    {
+        return afterRestore;
+    }
+
+    /** Whether the orders that it has may trade. */
+    public boolean mayMatch()
+    {
+        return !afterRestore.isClosed() && otherClusters.mayMatch();
+    }
+
+    /** Whether a day's close has to wait until trading goes on after a restore. */
+    public boolean delaysClose()
+    {
+        return afterRestore.isClosed() || otherClusters.delaysClose();
+    }
+
     /** What the rules of trading ask about the rest of a venue that has several clusters. */
     public OtherClusters otherClusters()
     {
@@ -214,10 +233,16 @@ public final class Venue
         return shards.hasPulse && behaviour.has(Feature.STRICT_SHARES);
     }
 
-    /** Whether traders' money has to stay where it is, as this shard may have missed a kill switch. */
+    /** Whether traders' money has to stay where it is, as a kill switch may be lost or not here yet. */
     public boolean holdsPayouts()
     {
-        return shards().isBehind() && behaviour.has(Feature.CAUGHT_UP_PAYOUTS);
+        return afterRestore.isClosed() || shards().isBehind() && behaviour.has(Feature.CAUGHT_UP_PAYOUTS);
+    }
+
+    /** What a payout is told while {@link #holdsPayouts()}. */
+    public RejectReason payoutRefusal()
+    {
+        return afterRestore.isClosed() ? RejectReason.MARKET_KILLED : RejectReason.SHARD_NOT_READY;
     }
 
     private void shareLimits()

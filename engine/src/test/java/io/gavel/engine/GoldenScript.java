@@ -138,6 +138,8 @@ public final class GoldenScript implements EngineOutput
             case "write" -> written = words[1];
             case "term" -> beginTerm(words);
             case "restore" -> exchange.onNewLeadershipTerm(nowNs, behaviourMax, Integer.parseInt(words[1]));
+            case "restore-closed" -> exchange.onNewLeadershipTerm(
+                nowNs, behaviourMax, Integer.parseInt(words[1]), Integer.parseInt(words[2]));
             default -> send(Long.parseLong(words[0]), words);
         }
         if ("nothing".equals(written))

@@ -89,6 +89,8 @@ public enum AdminCommand
 
     ACTIVATE_BEHAVIOUR(new ActivateBehaviourDecoder(), LOCAL, OPERATOR),
     SET_STRICT(new SetStrictDecoder(), LOCAL, OPERATOR),
+    OPEN_VENUE(new OpenVenueDecoder(), LOCAL, OPERATOR),
+    END_RESTORE_REVIEW(new EndRestoreReviewDecoder(), LOCAL, OPERATOR),
     SET_CAPACITY(new SetCapacityDecoder(), LOCAL, OPERATOR),
     HASH_STATE(new HashStateDecoder(), LOCAL, OPERATOR, RISK_OFFICER),
     TAKE_SNAPSHOT(new TakeSnapshotDecoder(), LOCAL, OPERATOR),

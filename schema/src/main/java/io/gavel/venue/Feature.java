@@ -143,6 +143,8 @@ public enum Feature
     SYMBOL_CLAIMS(15),
     /** The nodes can hash their state while trading goes on. */
     BACKGROUND_HASH(19),
+    /** A restore can leave the venue closed, and the venue knows whether its lost restrictions were repeated. */
+    CLOSED_RESTORES(22),
     /** Staff can log on by passes from a console, and a venue can demand that. */
     STAFF_LOGONS(20),
     /** An order can say whose it is, and a venue can require that of a member. */

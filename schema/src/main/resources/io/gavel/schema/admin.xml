@@ -564,6 +564,16 @@
         <field name="why" id="2" type="Why"/>
     </sbe:message>
 
+    <sbe:message name="OpenVenue" id="114" sinceVersion="23" description="Opens this shard, or a venue without shards, after a restore that has left it closed">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="why" id="2" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="EndRestoreReview" id="115" sinceVersion="23" description="Says that the restrictions which a restore of this shard has lost are repeated">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="why" id="2" type="Why"/>
+    </sbe:message>
+
     <sbe:message name="TakeOverIds" id="92" sinceVersion="16" description="Only as a copy: hashes of client order ids that were used today on the source of a move">
         <field name="clientSeq" id="1" type="int64"/>
         <field name="why" id="2" type="Why"/>

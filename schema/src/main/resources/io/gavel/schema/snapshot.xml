@@ -461,6 +461,11 @@
         <field name="newerPeakBytes" id="2" type="int64" description="as in SnapshotCapacity"/>
     </sbe:message>
 
+    <sbe:message name="SnapshotAfterRestore" id="101" sinceVersion="23" description="Only while a restore waits for an operator, behind SnapshotEpoch">
+        <field name="closed" id="1" type="uint8" description="1 until OpenVenue"/>
+        <field name="awaitsReview" id="2" type="uint8" description="1 until EndRestoreReview"/>
+    </sbe:message>
+
     <sbe:message name="SnapshotCorporateAction" id="41" sinceVersion="7" description="Where there was one: the newest, behind SnapshotBrackets">
         <field name="actionId" id="1" type="int64" description="rises by one, and by more after a restore"/>
         <field name="cashAmount" id="2" type="int64" description="for one whole of the asset: the dividend, or the price of fractions"/>

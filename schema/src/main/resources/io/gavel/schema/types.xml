@@ -282,7 +282,7 @@
         <validValue name="TOO_MANY_OPEN_ORDERS" description="The participant has as many open orders as it may, and this one could rest.">37</validValue>
         <validValue name="WATCHED_ORDERS_FULL" description="Before behaviour 13: the instrument, or the participant in it, has as many trailing stops and ONE_CANCELS_OTHER orders as it may.">39</validValue>
         <validValue name="CL_ORD_IDS_FULL" description="The venue's capacity has no room for another clOrdId of this participant today.">38</validValue>
-        <validValue name="MARKET_KILLED" description="The market's kill switch is engaged.">70</validValue>
+        <validValue name="MARKET_KILLED" description="The market's kill switch is engaged, or the venue is closed after a restore.">70</validValue>
         <validValue name="PARTICIPANT_KILLED" description="The kill switch of the participant, or of the gateway that sends for it, is engaged.">71</validValue>
         <validValue name="ACCOUNT_KILLED" description="The account's kill switch is engaged.">72</validValue>
         <validValue name="ACCOUNT_NOT_VERIFIED" description="The account's status is not VERIFIED. For the take of a withdrawal, it also means that the trader has a debt.">73</validValue>

@@ -64,10 +64,25 @@ public final class NodeCopy implements VenueCopy
     public void prepare(final boolean beginsEpoch) throws IOException
     {
         stopCopying();
-        final RestoreResult made = beginsEpoch ?
-            Restore.run(directory.copy(), List.of(directory.rebuilt()), Long.MAX_VALUE, Long.MAX_VALUE,
-            ReadingProgress.NONE) :
-            Restore.rebuild(directory.copy(), directory.rebuilt(), ReadingProgress.NONE);
+        onMade(beginsEpoch ? restore(false) :
+            Restore.rebuild(directory.copy(), directory.rebuilt(), ReadingProgress.NONE));
+    }
+
+    @Override
+    public void prepareClosed() throws IOException
+    {
+        stopCopying();
+        onMade(restore(true));
+    }
+
+    private RestoreResult restore(final boolean closes) throws IOException
+    {
+        return Restore.run(directory.copy(), List.of(directory.rebuilt()), Restore.Terms.whole(closes),
+            ReadingProgress.NONE, (result) -> {}, List.of(directory.copy()));
+    }
+
+    private void onMade(final RestoreResult made)
+    {
         last = new Figures(made.logPosition(), made.eventPosition(), made.snapshotPosition(), made.eventSeq(), "");
     }
 

@@ -49,6 +49,7 @@ public final class Restore
     private final long positionMax;
     private final long snapshotPositionMax;
     private final ReadingProgress progress;
+    private final boolean closes;
     private long logRecordingId;
     private long logPosition;
     private long logTimeNs;
@@ -59,12 +60,26 @@ public final class Restore
     // It counts the restores that the source's log lacks too; 0 before behaviour 13.
     private int number;
 
-    private Restore(
-        final Path from, final long positionMax, final long snapshotPositionMax, final ReadingProgress progress)
+    /**
+     * How far a restore goes, and how it leaves the venue.
+     *
+     * @param closes whether nobody trades or withdraws until an operator opens the venue.
+     */
+    public record Terms(long positionMax, long snapshotPositionMax, boolean closes)
+    {
+        /** With all of the log, and its newest snapshot. */
+        public static Terms whole(final boolean closes)
+        {
+            return new Terms(END, END, closes);
+        }
+    }
+
+    private Restore(final Path from, final Terms terms, final ReadingProgress progress)
     {
         this.from = from;
-        this.positionMax = positionMax;
-        this.snapshotPositionMax = snapshotPositionMax;
+        positionMax = terms.positionMax;
+        snapshotPositionMax = terms.snapshotPositionMax;
+        closes = terms.closes;
         this.progress = progress;
     }
 
@@ -116,12 +131,19 @@ public final class Restore
         final long snapshotPositionMax, final ReadingProgress progress, final Consumer<RestoreResult> check,
         final List<Path> copies) throws IOException
     {
+        return run(from, to, new Terms(positionMax, snapshotPositionMax, false), progress, check, copies);
+    }
+
+    /** The same on any terms. A source that can't be left closed is refused where they ask for that. */
+    public static RestoreResult run(final Path from, final List<Path> to, final Terms terms,
+        final ReadingProgress progress, final Consumer<RestoreResult> check, final List<Path> copies)
+        throws IOException
+    {
         try (NodeFiles source = NodeFiles.open(from); RestoreDirectories directories = new RestoreDirectories(to))
         {
             refuseMixedHistories(source, progress);
             directories.prepare();
-            final Restore restore =
-                new Restore(source.dir(), positionMax, snapshotPositionMax, progress);
+            final Restore restore = new Restore(source.dir(), terms, progress);
             final RestoreResult result = restore.make(directories, copies);
             check.accept(result);
             copies.forEach((copy) -> RestoreNote.raise(copy, restore.number));
@@ -153,6 +175,10 @@ public final class Restore
             final LogTerms terms = readLog(node);
             result = execute(node, NodeFiles.ofLocked(staged), directories.targets(), terms);
         }
+        if (closes)
+        {
+            requireClosable();
+        }
         removeTraces(staged);
         for (final Path copy : behaviourVersion >= Feature.DISTINCT_EPOCHS.behaviour() ? copies : List.<Path>of())
         {
@@ -179,6 +205,7 @@ public final class Restore
                 format.openOrigin();
             }
             DataDirectory.restoresFile(directories.staged(i)).raiseTo(beginsEpoch ? restores : 0);
+            DataDirectory.closedRestoreFile(directories.staged(i)).raiseTo(closes ? restores : 0);
             DataDirectory.restoreNumberFile(directories.staged(i)).raiseTo(number);
             // A copy has a mark too if its own machine's clock was behind, or if the log was cut before the jump.
             if (beginsEpoch && logTimeNs > nowNs)
@@ -187,6 +214,21 @@ public final class Restore
             }
         }
         return result;
+    }
+
+    private void requireClosable()
+    {
+        final String mend = ". Go on without --closed, and keep clients away until you have halted the market";
+        if (behaviourVersion < Feature.CLOSED_RESTORES.behaviour())
+        {
+            throw new BackupException(from + " follows behaviour " + behaviourVersion + ", and a venue can come back " +
+                "closed only from behaviour " + Feature.CLOSED_RESTORES.behaviour() + mend);
+        }
+        if (0 == restores || restores > NodeBuild.CLOSED_RESTORE_MAX)
+        {
+            throw new BackupException(from + " has had " + NodeBuild.CLOSED_RESTORE_MAX + " restores or more, so " +
+                "the venue can't come back closed" + mend);
+        }
     }
 
     private void repairAfterPowerCut(final NodeFiles staged) throws IOException

@@ -1,5 +1,6 @@
 package io.gavel.cluster.config;
 
+import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.NodeException;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.NodeInUseException;
@@ -115,6 +116,18 @@ public final class DataDirectory implements AutoCloseable
     public int restores()
     {
         return UncheckedIo.call(() -> restoresFile(dir.toPath()).check());
+    }
+
+    /** The file that has the same count if the last of those restores leaves the venue closed. */
+    public static VersionFile closedRestoreFile(final Path dir)
+    {
+        return new VersionFile("closed restore", dir.resolve("restore-closed"), NodeBuild.CLOSED_RESTORE_MAX);
+    }
+
+    /** That count; 0 where there is none. */
+    public int closedRestore()
+    {
+        return UncheckedIo.call(() -> closedRestoreFile(dir.toPath()).check());
     }
 
     /** The file with the number of the restore that made a directory. It counts restores whose epochs are lost too. */

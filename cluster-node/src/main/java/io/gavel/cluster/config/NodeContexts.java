@@ -274,7 +274,7 @@ public final class NodeContexts
             .aeronDirectoryName(aeronDir)
             .clusterDir(directory.cluster())
             .clusterMemberId(node.nodeId())
-            .appVersion(build.appVersion(directory.restores()))
+            .appVersion(build.appVersion(directory.restores(), directory.closedRestore()))
             .epochClock(clock)
             .clusterMembers(clusterMembers(context.members()))
             // Sparse, as anybody can have them made before a logon.

@@ -39,7 +39,9 @@ public record NodeOrder(Step step, Seat seat)
         /** A node that is held, prepared or waiting goes on as before. */
         RESUME,
         /** A node stops and starts, within its process. */
-        RESTART
+        RESTART,
+        /** As {@link #PREPARE_EPOCH}, and the venue is closed until an operator opens it. */
+        PREPARE_CLOSED
     }
 
     /** The request's body: a line with the signature, and then properties. */

@@ -124,7 +124,8 @@ public final class Replay implements LogConsumer, SnapshotConsumer
         final long timestampNs)
     {
         position = at;
-        exchange.onNewLeadershipTerm(timestampNs, SemanticVersion.minor(appVersion), NodeBuild.restores(appVersion));
+        exchange.onNewLeadershipTerm(timestampNs, SemanticVersion.minor(appVersion), NodeBuild.restores(appVersion),
+            NodeBuild.closedRestore(appVersion));
     }
 
     @Override

@@ -70,6 +70,7 @@ public final class AdminAdapter
     private final CapacityCommands capacity;
     private final ShardCommands shards;
     private final Reopening reopening;
+    private final RestoreCommands restores;
 
     /** Admin commands over a venue; the output takes credentials, and what is wanted of the cluster. */
     public AdminAdapter(
@@ -105,6 +106,7 @@ public final class AdminAdapter
         actionSlices = new ActionSlices(context, output, trading, phases, owedShares);
         actions = new ActionCommands(context, ledger, capacity, actionSlices, owedShares);
         reopening = new Reopening(venue, phases, calendars);
+        restores = new RestoreCommands(context, reopening::onOpened);
         shards = new ShardCommands(context, listings, this::dispatch, reopening::onReconciled);
     }
 
@@ -235,6 +237,8 @@ public final class AdminAdapter
             case RESTATE_WITHDRAWAL -> pay(restatements::onRestate, new RestateWithdrawalDecoder());
             case ACTIVATE_BEHAVIOUR -> call(cluster::onActivateBehaviour, new ActivateBehaviourDecoder());
             case SET_STRICT -> call(cluster::onSetStrict, new SetStrictDecoder());
+            case OPEN_VENUE -> call(restores::onOpen);
+            case END_RESTORE_REVIEW -> call(restores::onEndReview);
             case SET_CAPACITY -> call(capacity::onSetCapacity, new SetCapacityDecoder());
             case HASH_STATE -> call(cluster::onHashState, new HashStateDecoder());
             case TAKE_SNAPSHOT -> call(cluster::onTakeSnapshot);

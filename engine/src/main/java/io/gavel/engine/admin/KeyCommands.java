@@ -86,6 +86,11 @@ final class KeyCommands
         {
             return PARTICIPANT_DISABLED;
         }
+        // A key would outlast the reset of a stolen password that the restore has brought back.
+        if (context.isOfTrader() && context.venue.afterRestore().isClosed())
+        {
+            return RejectReason.MARKET_KILLED;
+        }
         if (hasExpired(key))
         {
             return INVALID_EXPIRE_TIME;

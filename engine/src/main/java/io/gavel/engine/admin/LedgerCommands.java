@@ -188,7 +188,7 @@ final class LedgerCommands
         return !context.ownsAccount(accountId) ? ACCOUNT_NOT_OWNED :
             venue.killSwitches().isKilledByVenue(Scope.PARTICIPANT, context.participantId()) ? PARTICIPANT_KILLED :
             venue.killSwitches().isKilledByVenue(Scope.ACCOUNT, accountId) ? ACCOUNT_KILLED :
-            venue.holdsPayouts() ? RejectReason.SHARD_NOT_READY :
+            venue.holdsPayouts() ? venue.payoutRefusal() :
             venue.accounts().isVerified(accountId) ? NONE : ACCOUNT_NOT_VERIFIED;
     }
 

@@ -132,7 +132,7 @@ public final class FundingCommands
             null != known ? NONE :
             // Whoever has stolen a key must not sit out the waiting time behind the switch.
             venue.killSwitches().isKilled(Scope.PARTICIPANT, ownerId) ? RejectReason.PARTICIPANT_KILLED :
-            venue.holdsPayouts() ? RejectReason.SHARD_NOT_READY :
+            venue.holdsPayouts() ? venue.payoutRefusal() :
             custody.destinations().hasRoomFor(ownerId, venue.behaviour()) && hasRoomForDestination(ownerId) ?
                 NONE : RejectReason.TOO_MANY;
         if (context.answer(null == known ? venue.timeNs() : known.registeredNs(), reason) && null == known)

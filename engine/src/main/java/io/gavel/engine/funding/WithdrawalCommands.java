@@ -191,7 +191,7 @@ public final class WithdrawalCommands
             null == destination ? RejectReason.UNKNOWN_DESTINATION :
             venue.timeNs() - destination.registeredNs() < terms(wanted.assetId()).destinationWaitNs() ?
                 RejectReason.DESTINATION_TOO_NEW :
-            venue.holdsPayouts() ? RejectReason.SHARD_NOT_READY : NONE;
+            venue.holdsPayouts() ? venue.payoutRefusal() : NONE;
     }
 
     private int row(final Payment.Instruction withdrawal)
@@ -350,7 +350,11 @@ public final class WithdrawalCommands
                 context.heldBack(RejectReason.ACCOUNT_NOT_VERIFIED) : NONE;
         if (TAKEN == withdrawal.status() && withdrawal.custodianId() == context.participantId())
         {
-            return checks.isUnreconciled(instruction.assetId()) ? NOT_RECONCILED : debt;
+            if (checks.isUnreconciled(instruction.assetId()))
+            {
+                return NOT_RECONCILED;
+            }
+            return venue.afterRestore().isClosed() ? venue.payoutRefusal() : debt;
         }
         final RejectReason stop = checkStops(instruction);
 

@@ -142,7 +142,7 @@ public final class Calendars
         final Group group = venue.markets().group(groupId);
         final Group next = scheduled(groupId, calendar);
         final int before = group.tradingDate();
-        final boolean mayAwaitClose = TradingPhase.POST_CLOSE == group.phase() && venue.otherClusters().delaysClose();
+        final boolean mayAwaitClose = TradingPhase.POST_CLOSE == group.phase() && venue.delaysClose();
         if (0 != before && next.tradingDate() != before && (!Group.isClosed(group.phase()) || mayAwaitClose))
         {
             change(new Group(groupId, calendar, TradingPhase.POST_CLOSE, before, next.nextChangeNs()));

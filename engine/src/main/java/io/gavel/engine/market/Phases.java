@@ -96,7 +96,8 @@ public final class Phases implements Trading.Pauses
     private boolean isHalted(final Instrument instrument, final TradingPhase target)
     {
         return instrument.trading().isHalted || venue.markets().isHalted(instrument.instrumentId()) ||
-            venue.corporateAction().freezes(instrument) || venue.otherClusters().halts(instrument, target);
+            venue.corporateAction().freezes(instrument) || venue.otherClusters().halts(instrument, target) ||
+            venue.afterRestore().isClosed();
     }
 
     // Whether the orders that were collected have to trade before the instrument enters a phase.
@@ -116,7 +117,7 @@ public final class Phases implements Trading.Pauses
         final TradingState state = instrument.trading();
         final boolean isScheduledClose = TradingPhase.POST_CLOSE == target && PhaseReason.SCHEDULE == reason;
 
-        return isScheduledClose && venue.otherClusters().delaysClose() &&
+        return isScheduledClose && venue.delaysClose() &&
             state.tradingDate == venue.markets().group(state.groupId).calendar().tradingDateAt(venue.timeNs());
     }
 
@@ -263,7 +264,7 @@ public final class Phases implements Trading.Pauses
             enter(instrument, TradingPhase.HALTED, PhaseReason.OPERATOR, 0);
             return;
         }
-        final boolean isHalt = !venue.otherClusters().mayMatch();
+        final boolean isHalt = !venue.mayMatch();
         enter(instrument, TradingPhase.VOLATILITY_AUCTION, isHalt ? PhaseReason.OPERATOR : PhaseReason.VOLATILITY,
             venue.timeNs() + instrument.trading().collar.pauseNs());
     }

@@ -102,7 +102,7 @@ final class Matcher implements MatchListener
     void enterExit(final Order exit)
     {
         instrument = exit.instrument;
-        if (instrument.trading().isContinuous() && !venue.otherClusters().mayMatch())
+        if (instrument.trading().isContinuous() && !venue.mayMatch())
         {
             pauses.onPauseDue(instrument);
         }

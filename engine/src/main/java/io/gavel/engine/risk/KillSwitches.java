@@ -21,6 +21,7 @@ public final class KillSwitches
     public static final int DIRECT_SHIFT = 2;
 
     private static final long SHARD_KEY = -1;
+    private static final long CLOSED_KEY = -2;
 
     private final Long2LongHashMap engaged = new Long2LongHashMap(0);
     private final SortedKeys keys = new SortedKeys();
@@ -102,6 +103,19 @@ public final class KillSwitches
         else
         {
             engaged.remove(SHARD_KEY);
+        }
+    }
+
+    /** The same for a venue that a restore has left closed. */
+    public void closeVenue(final boolean isClosed)
+    {
+        if (isClosed)
+        {
+            engaged.put(CLOSED_KEY, BY_VENUE);
+        }
+        else
+        {
+            engaged.remove(CLOSED_KEY);
         }
     }
 

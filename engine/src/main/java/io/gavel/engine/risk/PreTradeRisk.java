@@ -64,6 +64,10 @@ public final class PreTradeRisk
     private RejectReason checkRestrictions(
         final int accountId, final Participant participant, final int senderId, final long partiesWord)
     {
+        if (venue.afterRestore().isClosed())
+        {
+            return RejectReason.MARKET_KILLED;
+        }
         if (!venue.otherClusters().mayTakeOrders())
         {
             return RejectReason.SHARD_NOT_READY;

@@ -14,10 +14,19 @@ import io.gavel.venue.Feature;
  */
 public record Reopening(Venue venue, Phases phases, Calendars calendars)
 {
+    /** An operator has opened what a restore had left closed. A shard may still have to be reconciled. */
+    public void onOpened()
+    {
+        if (!venue.shards().isRestored())
+        {
+            onReconciled();
+        }
+    }
+
     /** A restored shard is reconciled. It first runs a closing auction that it has missed. */
     public void onReconciled()
     {
-        if (!venue.behaviour().has(Feature.CONTROLLED_MATCHING))
+        if (!venue.behaviour().has(Feature.CONTROLLED_MATCHING) || venue.afterRestore().isClosed())
         {
             return;
         }
@@ -46,9 +55,9 @@ public record Reopening(Venue venue, Phases phases, Calendars calendars)
     {
         calendars.takeWaitingSteps();
         phases.onEndTimer();
-        if (venue.shards().isRestored())
+        if (venue.shards().isRestored() || venue.afterRestore().isClosed())
         {
-            // It has yet to be reconciled.
+            // It has yet to be reconciled, or opened.
             return;
         }
         for (int index = 1; index <= venue.instruments().count(); index++)

@@ -37,7 +37,7 @@ public final class BusinessHash implements SnapshotOutput
                 SnapshotShardDecoder.TEMPLATE_ID, SnapshotPeerDebtsDecoder.TEMPLATE_ID,
                 SnapshotRunsDecoder.TEMPLATE_ID, SnapshotTradeEpochsDecoder.TEMPLATE_ID,
                 SnapshotPassDecoder.TEMPLATE_ID, SnapshotEmergencyDecoder.TEMPLATE_ID,
-                SnapshotEndDecoder.TEMPLATE_ID ->
+                SnapshotAfterRestoreDecoder.TEMPLATE_ID, SnapshotEndDecoder.TEMPLATE_ID ->
             {
             }
             default -> value = StateHash.hash(buffer, offset, length, value);

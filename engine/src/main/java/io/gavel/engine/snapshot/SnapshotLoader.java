@@ -166,6 +166,7 @@ public final class SnapshotLoader
             case SnapshotHeaderDecoder.TEMPLATE_ID -> loadHeader();
             case SnapshotVenueDecoder.TEMPLATE_ID -> loadVenue();
             case SnapshotEpochDecoder.TEMPLATE_ID -> loadEpoch();
+            case SnapshotAfterRestoreDecoder.TEMPLATE_ID -> loadAfterRestore();
             case SnapshotAssetDecoder.TEMPLATE_ID -> loadAsset();
             case SnapshotParticipantDecoder.TEMPLATE_ID -> loadParticipant();
             case SnapshotClOrdIdsDecoder.TEMPLATE_ID -> loadClOrdIds();
@@ -268,6 +269,13 @@ public final class SnapshotLoader
         venue.pool().reserve(slotCount, slotCount / ORDERS_PER_LEVEL);
         venue.pool().beginRestore(slotCount);
         venue.orders().reserve(slotCount);
+    }
+
+    private void loadAfterRestore()
+    {
+        final SnapshotAfterRestoreDecoder from = read(new SnapshotAfterRestoreDecoder());
+        venue.afterRestore().closed(1 == from.closed());
+        venue.afterRestore().awaitsReview = 1 == from.awaitsReview();
     }
 
     private void loadEpoch()

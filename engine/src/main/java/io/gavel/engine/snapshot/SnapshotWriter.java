@@ -1,5 +1,6 @@
 package io.gavel.engine.snapshot;
 
+import io.gavel.engine.AfterRestore;
 import io.gavel.engine.Behaviour;
 import io.gavel.engine.Limits;
 import io.gavel.engine.SnapshotOutput;
@@ -111,6 +112,7 @@ public final class SnapshotWriter extends RecordWriter
             .malformedCount(venue.malformedCount()).slotCount(venue.pool().slotCount())
             .venueId(venue.lineage().venueId()));
         writeEpochs();
+        writeAfterRestore();
         if (venue.behaviour().version() >= Behaviour.FIFTH)
         {
             send(venue.capacity().write(begin(new SnapshotCapacityEncoder()), venue));
@@ -175,6 +177,16 @@ public final class SnapshotWriter extends RecordWriter
     public long hash(final long timeNs)
     {
         return write(null, timeNs);
+    }
+
+    private void writeAfterRestore()
+    {
+        final AfterRestore state = venue.afterRestore();
+        if (state.isClosed() || state.awaitsReview)
+        {
+            send(begin(new SnapshotAfterRestoreEncoder()).closed(flag(state.isClosed()))
+                .awaitsReview(flag(state.awaitsReview)));
+        }
     }
 
     private void writeAssets()

@@ -21,6 +21,7 @@ import io.gavel.ops.cli.Progress;
 import io.gavel.ops.venue.VenueFolder;
 import io.gavel.ops.venue.VenueHosts;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
@@ -83,6 +84,9 @@ public final class RestoreCommand extends GavelCommand
         description = "Restore shard 0 although it had no shards yet. All that the other shards hold is given up.")
     private boolean forgetsShards;
 
+    @Mixin
+    private ClosedOption closed;
+
     @Override
     public Integer call() throws IOException
     {
@@ -90,15 +94,16 @@ public final class RestoreCommand extends GavelCommand
         final Optional<Path> sign = forgetsShards ? Optional.empty() : signOfShards(targets);
         final List<Path> copies = Stream.concat(Stream.of(from), others.stream()).toList();
         final String choice = takeNewest(copies);
+        final Restore.Terms terms = new Restore.Terms(position, snapshot, closed.decide(output, true));
         final Witnesses witnesses = new Witnesses();
         witnesses.ask(gateways.isEmpty() ? gatewaysAround(targets.get(0)) : gateways);
         final RestoreResult result =
-            restore(output, targets, progress -> Restore.run(from, targets, position, snapshot, progress,
+            restore(output, targets, progress -> Restore.run(from, targets, terms, progress,
                 made -> sign.ifPresent(path -> requireShards(made, path)), copies));
         result.shardId().ifPresent(witnesses::aboutShard);
         final boolean beginsEpoch = DataDirectory.restoresFile(targets.get(0)).check() > 0;
         output.print(document(result, from).put("beginsEpoch", beginsEpoch).put("from", from.toString())
-            .setAll(witnesses.document(result.eventSeq())),
+            .put("closed", terms.closes()).setAll(witnesses.document(result.eventSeq())),
             choice + text(result) + powerCut(from) + unnoted(targets.get(0)) + "\n" +
             witnesses.text(result.eventSeq()) +
             "\nstart the nodes on them, then compare by ./gavel hash" +
@@ -111,7 +116,8 @@ public final class RestoreCommand extends GavelCommand
             "\nthis is shard " + result.shardId().getAsInt() + ": it refuses orders and payments until you run " +
             "./gavel shard reconcile, with all shards running") + (!beginsEpoch || result.shardId().orElse(0) > 0 ? "" :
             "\nif assets have funding terms, their withdrawals wait: let each custodian reconcile, or see " +
-            "./gavel funding reconcile\nthen end staff's part of that wait: see ./gavel funding review"));
+            "./gavel funding reconcile\nthen end staff's part of that wait: see ./gavel funding review") +
+            (beginsEpoch ? "\n" + ClosedOption.advice(terms.closes()) : ""));
         return 0;
     }
 

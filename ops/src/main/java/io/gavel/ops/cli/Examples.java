@@ -76,8 +76,9 @@ public final class Examples
         strict on --why "all brokers have upgraded"
         strict off --why "one broker went back"
         upgrade --from /var/lib/gavel/node0 --to /var/lib/gavel/node0-new
-        restore --from /var/backups/gavel --to node0,node1,node2
+        restore --from /var/backups/gavel --to node0,node1,node2 --closed
         restore --from backup --also survivor --to node0,node1,node2 --gateway http://host1:8091/
+        open --why "the lost restrictions are repeated"
         rebuild-node --config node1.properties
         shard add 10.0.1.1:9000,10.0.1.2:9000,10.0.1.3:9000
         shard add --cancel

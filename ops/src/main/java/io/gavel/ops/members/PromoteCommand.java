@@ -2,6 +2,7 @@ package io.gavel.ops.members;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.cluster.config.NodeContext;
+import io.gavel.ops.backup.ClosedOption;
 import io.gavel.ops.backup.Witnesses;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.ShardCalls;
@@ -9,6 +10,7 @@ import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
 import io.gavel.venue.ShardPage;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
@@ -37,6 +39,9 @@ public final class PromoteCommand extends MachinesCommand
         description = "Gateways to ask what they have seen (default: those of the folders in --venue).")
     private List<URI> gateways = List.of();
 
+    @Mixin
+    private ClosedOption closed;
+
     @Override
     int run() throws IOException, InterruptedException
     {
@@ -45,14 +50,15 @@ public final class PromoteCommand extends MachinesCommand
         first.check(ignoresLeader);
         final Map<Integer, Promotion> shards = furtherShards();
         confirm(first, shards.keySet());
+        final boolean closes = closed.decide(output, !isConfirmed);
 
         final List<URI> running = gateways.isEmpty() && hosts != null ? hosts.clientGateways() : gateways;
         // Shard 0 comes last, so that the same command goes on after an interruption.
         for (final Promotion shard : shards.values())
         {
-            shard.run(running);
+            shard.run(running, closes);
         }
-        first.run(running);
+        first.run(running, closes);
         if (hosts != null)
         {
             for (final Map.Entry<Integer, Promotion> shard : shards.entrySet())
@@ -62,7 +68,7 @@ public final class PromoteCommand extends MachinesCommand
             // The old region learns of the promotion through the tunnels.
             hosts.setMembers(first.standby, Members.NONE, false);
         }
-        print(first, shards);
+        print(first, shards, closes);
         return 0;
     }
 
@@ -105,15 +111,16 @@ public final class PromoteCommand extends MachinesCommand
         }
     }
 
-    private void print(final Promotion first, final Map<Integer, Promotion> shards)
+    private void print(final Promotion first, final Map<Integer, Promotion> shards, final boolean isClosed)
     {
         final Optional<ShardMap> map = ShardPage.ask(first.standby).filter(ShardMap::isSharded);
         final int ownId = map.map(ShardMap::ownId).orElse(0);
         first.witnesses.aboutShard(ownId);
         shards.forEach((id, shard) -> shard.witnesses.aboutShard(id));
-        final ObjectNode document = first.document();
+        final ObjectNode document = first.document().put("closed", isClosed);
+        final String venueState = isClosed ? "The venue runs" : "The venue trades";
         final StringBuilder text = new StringBuilder(
-            first.text(map.isEmpty() && shards.isEmpty() ? "The venue trades" : "Shard " + ownId + " runs"));
+            first.text(map.isEmpty() && shards.isEmpty() ? venueState : "Shard " + ownId + " runs"));
         final StringBuilder moved = new StringBuilder(ownId == 0 ? "" : " --moved " + ownId + "=" + first.standby);
         shards.forEach((id, shard) ->
         {
@@ -132,7 +139,8 @@ public final class PromoteCommand extends MachinesCommand
         {
             text.append("\nOrders are refused until you run ./gavel shard reconcile").append(moved);
         }
-        output.print(document, text + "\nRepeat the halts and the changes of access that were lost, and point the " +
-            "venue's name to the new hosts.");
+        output.print(document, text + "\nRepeat the halts and the changes of access that were lost: see ./gavel " +
+            "lost. Point the venue's name to the new hosts." +
+            (isClosed ? "\nNobody trades or withdraws until you run ./gavel open." : ""));
     }
 }

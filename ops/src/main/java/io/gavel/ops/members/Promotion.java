@@ -75,7 +75,7 @@ final class Promotion
     }
 
     /** Stops the old nodes, asks the gateways what they have seen, and starts the new nodes, unless that is over. */
-    void run(final List<URI> gateways) throws InterruptedException
+    void run(final List<URI> gateways, final boolean closes) throws InterruptedException
     {
         if (copies.isEmpty())
         {
@@ -88,7 +88,7 @@ final class Promotion
         nodes.tell("making the nodes of " + standby + " from their copies");
         nodes.order(pages.stream().filter(page -> NodeState.PREPARED == page.state()).map(NodePage::node).toList(),
             Step.RESUME);
-        final List<NodePage> prepared = nodes.order(copies, Step.PREPARE_EPOCH);
+        final List<NodePage> prepared = nodes.order(copies, closes ? Step.PREPARE_CLOSED : Step.PREPARE_EPOCH);
         logEnd = prepared.stream().mapToLong(page -> page.figure("logPosition")).max().orElseThrow();
         eventSeq = prepared.stream().mapToLong(page -> page.figure("eventSeq")).max().orElseThrow();
         nodes.order(copies, Step.TAKE, node -> next.withId(node.nodeId()).withLogFloor(logEnd));

@@ -208,9 +208,12 @@ public final class UpCommand extends GavelCommand
     }
 
     private void introduce(final FolderVenue venue, final boolean isDefault, final List<String> problems)
+        throws InterruptedException
     {
+        final boolean isClosed =
+            venue.ask().answers().stream().anyMatch(node -> node.document().path("closedAfterRestore").asBoolean());
         final ObjectNode document = Output.object().put("directory", folder.path().toString());
-        final StringBuilder text = new StringBuilder(problems.isEmpty() ? "The venue is open.\n" : "The nodes run.\n");
+        final StringBuilder text = new StringBuilder(headline(problems, isClosed));
         problems.forEach(document.putArray("problems")::add);
         problems.forEach(problem -> text.append("PROBLEM: ").append(problem).append('\n'));
         final Addresses addresses = (key, label, value) ->
@@ -260,6 +263,15 @@ public final class UpCommand extends GavelCommand
             "\n  ./gavel instrument list" + aim + "\n" +
             (venue.file().reports() == null ? "" : "  ./gavel report statement" + aim + "\n") +
             lastLine());
+    }
+
+    private static String headline(final List<String> problems, final boolean isClosed)
+    {
+        if (isClosed)
+        {
+            return "The venue is closed after a restore: see ./gavel lost, and then ./gavel open.\n";
+        }
+        return problems.isEmpty() ? "The venue is open.\n" : "The nodes run.\n";
     }
 
     /** Takes an address for both forms of the output, unless it is null. */

@@ -1,0 +1,30 @@
+package io.gavel.engine;
+
+import io.gavel.engine.risk.KillSwitches;
+
+/** What a restore leaves for an operator to do. Each shard has its own. */
+public final class AfterRestore
+{
+    /** Whether nobody has yet repeated the restrictions that the restore has lost. It stops nothing. */
+    public boolean awaitsReview;
+
+    private final KillSwitches switches;
+    private boolean isClosed;
+
+    AfterRestore(final KillSwitches switches)
+    {
+        this.switches = switches;
+    }
+
+    /** While it is closed, nothing trades and no money leaves an account. Open orders stay, and can be cancelled. */
+    public boolean isClosed()
+    {
+        return isClosed;
+    }
+
+    public void closed(final boolean value)
+    {
+        isClosed = value;
+        switches.closeVenue(value);
+    }
+}
