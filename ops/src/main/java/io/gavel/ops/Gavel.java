@@ -8,6 +8,7 @@ import io.gavel.ops.apply.ApplyCommand;
 import io.gavel.ops.apply.ExportCommand;
 import io.gavel.ops.backup.BackupCommand;
 import io.gavel.ops.backup.ConsumerCommand;
+import io.gavel.ops.backup.LostCommand;
 import io.gavel.ops.backup.OpenCommand;
 import io.gavel.ops.backup.PurgeCommand;
 import io.gavel.ops.backup.RebuildNodeCommand;
@@ -161,6 +162,7 @@ import java.util.function.Function;
         PlanCommand.class,
         UpgradeCommand.class,
         RestoreCommand.class,
+        LostCommand.class,
         OpenCommand.class,
         RebuildNodeCommand.class,
         ShardCommand.class,

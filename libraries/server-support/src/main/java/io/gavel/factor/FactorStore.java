@@ -25,7 +25,16 @@ public interface FactorStore
      */
     boolean replace(String owner, Row next, String news);
 
-    /** The SQL that does so in a table {@code factors}. Its columns and parameters are the key and then the row. */
+    /**
+     * Whether the use of a recovery code gives the enrolment a new id. A store that keeps that id elsewhere too can
+     * then tell a row that was put back from an older copy.
+     */
+    default boolean renewsIdOnRecovery()
+    {
+        return false;
+    }
+
+    /** The SQL that replaces a row in a table {@code factors}. Its parameters are the key and then the row. */
     static String upsert(final String keyColumn)
     {
         return "INSERT INTO factors VALUES (?, ?, ?, ?) ON CONFLICT (" + keyColumn + ") DO UPDATE " +

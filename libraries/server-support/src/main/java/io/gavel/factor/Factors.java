@@ -204,6 +204,10 @@ public final class Factors
             {
                 throw wrong("expected your app's six digits, or a recovery code that you have not used");
             }
+            if (store.renewsIdOnRecovery())
+            {
+                enrolment = Enrolment.newId();
+            }
             return "a recovery code, which leaves " + his.recoveryHashes.size();
         }
 

@@ -47,7 +47,7 @@ import java.util.stream.Stream;
     })
 public final class RestoreCommand extends GavelCommand
 {
-    private static final String SET_ASIDE = "set-aside";
+    static final String SET_ASIDE = "set-aside";
 
     @Option(names = "--from", required = true, paramLabel = "DIR",
         description = "The directory of a backup, or the data directory of a node; neither may be running.")

@@ -78,6 +78,8 @@ public final class Examples
         upgrade --from /var/lib/gavel/node0 --to /var/lib/gavel/node0-new
         restore --from /var/backups/gavel --to node0,node1,node2 --closed
         restore --from backup --also survivor --to node0,node1,node2 --gateway http://host1:8091/
+        lost --from /var/backups/gavel,/var/lib/gavel/console
+        lost --repeat --except 2 --why "restore of 3 March"
         open --why "the lost restrictions are repeated"
         rebuild-node --config node1.properties
         shard add 10.0.1.1:9000,10.0.1.2:9000,10.0.1.3:9000

@@ -162,10 +162,14 @@ class UpCommandTest
         up.destroy();
         assertTrue(up.waitFor(1, TimeUnit.MINUTES));
 
-        final String promoted = ok("promote --yes" + venue);
+        final String promoted = ok("promote --yes --closed" + venue);
         System.out.println(promoted);
-        final String reconcile = promoted.replaceFirst("(?s).*until you run ./gavel ([^\n]*).*", "$1");
+        final String reconcile = promoted.replaceFirst("(?s).*until you run ./gavel (shard [^\n]*).*", "$1");
         assertTrue(ok(reconcile + venue).contains("reconciled shards 0, 1"));
+        assertTrue(Run.of(Run.words("order new BTC/USD sell 1 61000.0 --participant bob" + venue)).toString()
+            .contains("MARKET_KILLED"));
+        assertTrue(ok("lost --repeat --why checked" + venue).contains("nothing to repeat"));
+        assertEquals("opened shards 0, 1", ok("open --why checked" + venue).strip());
 
         // It needs cash from shard 0, and so the new region's courier.
         await().atMost(PATIENCE).until(() -> Run.of(Run.words("status" + venue)).out().contains("shard 1") &&

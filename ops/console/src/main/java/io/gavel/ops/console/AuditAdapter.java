@@ -3,6 +3,7 @@ package io.gavel.ops.console;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.gateway.feed.EventSearch;
 import io.gavel.ops.console.AuditTrail.Outcome;
+import io.gavel.ops.lost.RestrictionAdapter;
 import io.gavel.ops.storage.MessageSchema;
 import io.gavel.ops.storage.PastEvents;
 import io.gavel.ops.storage.RecordedEvents;
@@ -59,6 +60,7 @@ final class AuditAdapter
     private final MessageSchema admin = MessageSchema.load("admin.xml");
     private final ReentrantLock lock = new ReentrantLock();
     private final List<Answered> commands = new ArrayList<>();
+    private final RestrictionAdapter restrictions = new RestrictionAdapter();
     private final AuditNames names;
     private final Supplier<PastEvents> source;
     private final AuditTrail audit;
@@ -129,6 +131,7 @@ final class AuditAdapter
             // The newest names are still in memory.
             final List<AuditTrail.Entry> entries = commands.stream().map(this::entry).toList();
             names.save();
+            audit.addRestrictions(restrictions.take());
             commands.stream().filter(each -> ACCESS_EVENTS.contains(each.effectTemplateId)).forEach(each ->
                 onAccessChanged.accept(names.participant(each.effect.path("participantId")),
                     TimeUnit.NANOSECONDS.toMillis(each.report.path("timeNs").asLong())));
@@ -153,6 +156,7 @@ final class AuditAdapter
                 " were purged before the console read them.", eventSeq - 1)), audit.reached(shardId));
         }
         lastSeq = eventSeq;
+        restrictions.onEvent(templateId, buffer, offset, length, eventSeq);
         if (templateId == EpochBeganDecoder.TEMPLATE_ID)
         {
             onRestore(events.read(buffer, offset, length));

@@ -10,6 +10,8 @@ import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.lost.Restriction;
+import io.gavel.ops.lost.RestrictionTable;
 import io.gavel.trading.records.Statements;
 import org.agrona.CloseHelper;
 
@@ -66,7 +68,8 @@ final class AuditTrail implements AutoCloseable
         "CREATE UNIQUE INDEX audit_event ON audit (event_seq, time_ns, shard) WHERE event_seq > 0",
         "CREATE TABLE reached_shards (shard INTEGER PRIMARY KEY, event_seq BIGINT NOT NULL, " +
         "position BIGINT NOT NULL, time_ns BIGINT NOT NULL, venue_id BIGINT NOT NULL, epoch INTEGER NOT NULL)"),
-        Migration.additive("CREATE INDEX audit_outsiders ON audit (who, time_ns) WHERE " + IS_ANYBODYS));
+        Migration.additive("CREATE INDEX audit_outsiders ON audit (who, time_ns) WHERE " + IS_ANYBODYS),
+        RestrictionTable.STEP);
     // Seven years.
     private static final Retention NEW_TRAIL = new Retention(2_557, 1L << 30);
     private static final int DELETED_ROWS_MIN = 1_000;
@@ -249,6 +252,22 @@ final class AuditTrail implements AutoCloseable
         return transaction(() -> update("UPDATE audit SET outcome = 'FAILED', result = 'Lost in the restore: ' || " +
             "result WHERE event_seq > ? AND time_ns < ? AND outcome = 'DONE' AND shard = ?", keptSeq, restoredNs,
             shardId));
+    }
+
+    /** Keeps what {@code ./gavel lost} repeats after a restore. */
+    void addRestrictions(final List<Restriction> restrictions)
+    {
+        transaction(() ->
+        {
+            RestrictionTable.add(connection, restrictions);
+            return null;
+        });
+    }
+
+    /** The event id of a participant's last reset of second factors, lost or not; 0 where none is known. */
+    long lastFactorReset(final int participantId)
+    {
+        return transaction(() -> RestrictionTable.lastFactorReset(connection, participantId));
     }
 
     /** Keeps names for ids such as "participant 3": an event tells a name only once. */

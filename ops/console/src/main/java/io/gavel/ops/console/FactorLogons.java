@@ -8,6 +8,7 @@ import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.LogonKind;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
+import io.gavel.venue.Epochs;
 
 import java.util.Arrays;
 import java.util.Objects;
@@ -22,14 +23,17 @@ final class FactorLogons
     private final OwnLogon console;
     private final Sessions sessions;
     private final FactorTable table;
+    private final AuditTrail audit;
 
     /** Somebody whose password was right, as he was then. The enrolment is 0 where he had no factor. */
     record Claim(String name, Role role, long enrolment, Predicate<StaffLogon> hasSamePassword)
     {
     }
 
-    FactorLogons(final Console.Settings settings, final OwnLogon console, final Sessions sessions)
+    FactorLogons(final Console.Settings settings, final OwnLogon console, final Sessions sessions,
+        final AuditTrail audit)
     {
+        this.audit = audit;
         this.console = Objects.requireNonNull(console, "second factors need the console's own password");
         this.sessions = sessions;
         table = new FactorTable(settings);
@@ -51,7 +55,9 @@ final class FactorLogons
                 name, role, table.enrolmentInUse(name), logon -> logon.hasPassword(password.toCharArray())))
                 .filter(claim -> claim.enrolment != 0);
         }
-        return found.filter(logon -> logon.needsPass() && logon.kind() == LogonKind.PERSON).map(logon ->
+        final Optional<StaffLogon> person =
+            found.filter(logon -> logon.kind() == LogonKind.PERSON).map(logon -> agreed(logon, password));
+        return person.filter(StaffLogon::needsPass).map(logon ->
         {
             if (!logon.hasPassword(password.toCharArray()))
             {
@@ -62,16 +68,64 @@ final class FactorLogons
         });
     }
 
+    /**
+     * Mends what a restore of the venue has lost of a person's factors, and gives his logon as it is then. Factors that
+     * were reset are deleted here, so the restored venue names them in vain. Those that it lacks are told to it again.
+     */
+    private StaffLogon agreed(final StaffLogon logon, final String password)
+    {
+        final FactorTable.Taken taken = table.taken(logon.name()).orElse(null);
+        if (taken == null)
+        {
+            return logon;
+        }
+        if (audit.lastFactorReset(logon.participantId()) > taken.eventId())
+        {
+            table.delete(logon.name(), taken.enrolment());
+            return logon;
+        }
+
+        final boolean isLost = taken.enrolment() != logon.factorId() && epochs().isLost(taken.eventId());
+        if (!isLost || !logon.hasPassword(password.toCharArray()))
+        {
+            return logon;
+        }
+        final AdminReport report =
+            ask(desk -> desk.setFactor(logon.participantId(), logon.factorId(), taken.enrolment()));
+        OwnLogon.result(report);
+        onTaken(logon.name(), taken.enrolment(), report);
+        return ask(desk -> desk.find(logon.name())).orElseThrow(Sessions::wrongLogon);
+    }
+
+    private Epochs epochs()
+    {
+        return ConsoleRoutes.refusing(() -> Call.await(console.epochs()));
+    }
+
+    private void onTaken(final String name, final long enrolment, final AdminReport report)
+    {
+        table.noteTaken(name, new FactorTable.Taken(enrolment, epochs().id(report.eventSeq())));
+        table.keepOnly(name, enrolment);
+    }
+
     /** Refuses a claim that no longer holds. While the venue is away, the pass finds that out later. */
     FactorStore storeFor(final Claim claim)
     {
-        unlessAway(desk -> desk.find(claim.name)).ifPresent(found -> unchanged(claim, claim.enrolment, found));
+        final Optional<Optional<StaffLogon>> answer = unlessAway(desk -> desk.find(claim.name));
+        answer.ifPresent(found -> unchanged(claim, claim.enrolment, found));
         return new FactorStore()
         {
             @Override
             public Row read(final String owner)
             {
                 return table.read(owner, claim.enrolment);
+            }
+
+            // The venue then refuses a row that still has the code. While it is away, people must still get in.
+            @Override
+            public boolean renewsIdOnRecovery()
+            {
+                return answer.isPresent();
             }
 
             @Override
@@ -109,7 +163,7 @@ final class FactorLogons
         ApiException.check(report.rejectReason() != RejectReason.INVALID_ROLE,
             "the first operator must change the password that the nodes' configuration gave him first");
         OwnLogon.result(report);
-        table.keepOnly(claim.name, next.enrolment());
+        onTaken(claim.name, next.enrolment(), report);
         sessions.onAccessChanged(claim.name, sessions.now().toEpochMilli());
         sessions.endAllOf(claim.name, null);
     }

@@ -37,7 +37,7 @@ final class FactorRoutes
     {
         this.sessions = sessions;
         this.audit = audit;
-        logons = new FactorLogons(settings, own, sessions);
+        logons = new FactorLogons(settings, own, sessions, audit);
         factors = new Factors("Gavel console", settings.factors, settings.clock);
     }
 

@@ -11,6 +11,7 @@ import io.gavel.gateway.republish.ApiException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Staff's second factors. Each enrolment has its own row, and the venue says which one counts. So an enrolment that the
@@ -23,6 +24,11 @@ final class FactorTable
 
     private final Schema schema;
 
+    /** The enrolment that the venue last took for a person, and the id of the event that said so. */
+    record Taken(long enrolment, long eventId)
+    {
+    }
+
     private interface Work<T>
     {
         T on(Connection connection) throws SQLException;
@@ -34,7 +40,8 @@ final class FactorTable
             new SqliteDatabase(settings.directory.resolve("factors.db")) :
             new PostgresDatabase(settings.factorDatabase), "second factors", "factors", "factors",
             List.of(Migration.additive(
-            "CREATE TABLE factors (owner TEXT PRIMARY KEY, version BIGINT, enrolment BIGINT, state TEXT)")));
+            "CREATE TABLE factors (owner TEXT PRIMARY KEY, version BIGINT, enrolment BIGINT, state TEXT)"),
+            Migration.additive("CREATE TABLE taken (name TEXT PRIMARY KEY, enrolment BIGINT, event_id BIGINT)")));
         schema.inspect();
     }
 
@@ -59,6 +66,21 @@ final class FactorTable
     {
         return run(connection -> Sql.update(connection, FactorStore.upsert("owner"),
             List.of(name + " " + next.enrolment(), next.version(), next.enrolment(), next.state()))) == 1;
+    }
+
+    void noteTaken(final String name, final Taken taken)
+    {
+        run(connection -> Sql.update(connection, "INSERT INTO taken VALUES (?, ?, ?) ON CONFLICT (name) DO UPDATE " +
+            "SET enrolment = excluded.enrolment, event_id = excluded.event_id",
+            List.of(name, taken.enrolment, taken.eventId)));
+    }
+
+    /** Empty where that enrolment's row is gone, or was written by release 0.4.0. */
+    Optional<Taken> taken(final String name)
+    {
+        return run(connection -> Sql.list(connection, row -> new Taken(row.getLong(1), row.getLong(2)),
+            "SELECT taken.enrolment, event_id FROM taken JOIN factors ON owner = name || ' ' || taken.enrolment " +
+            "WHERE name = ?", List.of(name))).stream().findAny();
     }
 
     void delete(final String name, final long enrolment)

@@ -1,10 +1,12 @@
 package io.gavel.ops.console;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.GavelClient;
 import io.gavel.client.StaffDesk;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.cli.Rejections;
 import io.gavel.schema.LogonKind;
+import io.gavel.venue.Epochs;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -55,6 +57,14 @@ final class OwnLogon implements AutoCloseable
                 ": it needs its password, the kind " + LogonKind.CONSOLE + ", and a --connection to itself");
         }
         return self.clientOfAnyShard().operator().because(why).staff();
+    }
+
+    /** Of shard 0, which decides how staff log on. */
+    CompletableFuture<Epochs> epochs()
+    {
+        final GavelClient client = self.clientOfAnyShard();
+
+        return (client.isSharded() ? client.shard(0) : client).epochs();
     }
 
     /** The result of a command. Throws 403 where the venue has rejected it. */

@@ -23,8 +23,9 @@ export function get(path, isRefresh = false)
 
 export function post(path, body)
 {
-    const headers = {'Content-Type': 'application/json', 'X-CSRF-Token': session.token ?? ''};
-    const send = () => request(path, {method: 'POST', headers, body: JSON.stringify(body)});
+    // A recovery code replaces the session, so the second try may need another token.
+    const headers = () => ({'Content-Type': 'application/json', 'X-CSRF-Token': session.token ?? ''});
+    const send = () => request(path, {method: 'POST', headers: headers(), body: JSON.stringify(body)});
     return send().catch(failure =>
         failure.code === 'PROVE_AGAIN' ? provers[session.proof](path, body).then(send) : Promise.reject(failure));
 }

@@ -24,6 +24,7 @@ record FolderProcess(String name, String heap, List<String> command, List<String
     static final String CLIENT_GATEWAY = "client-gateway";
     static final String CONSOLE = "console";
     static final String REPORTER = "reporter";
+    static final String BACKUP = "backup";
 
     static List<FolderProcess> read(final Path file) throws IOException
     {

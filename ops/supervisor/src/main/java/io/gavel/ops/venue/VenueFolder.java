@@ -152,6 +152,20 @@ public record VenueFolder(Path path)
             .map(node -> path.resolve(node.option("--config"))).toList();
     }
 
+    /** Those of its consoles and backups, which may know what a restore has lost. */
+    public List<Path> witnessDirectories() throws IOException
+    {
+        return Stream.concat(directories(FolderProcess.CONSOLE, "--data").stream(),
+            directories(FolderProcess.BACKUP, "--dir").stream()).toList();
+    }
+
+    /** What an option names in each process that runs a command. */
+    List<Path> directories(final String commandName, final String option) throws IOException
+    {
+        return processes().stream().filter(each -> each.is(commandName) && each.option(option) != null)
+            .map(each -> path.resolve(each.option(option))).distinct().toList();
+    }
+
     /** On the first of several hosts, until the first start or until its shard is added: the operator's password. */
     Path firstPassword()
     {

@@ -1,0 +1,26 @@
+package io.gavel.ops.lost;
+
+import io.gavel.venue.Epochs;
+
+/**
+ * A command has stopped trading or taken access away, or has ended that.
+ *
+ * @param venueId of the cluster that executed it.
+ * @param eventId of its report, by {@link Epochs#id(int, long)}. So it says whether a restore has lost it.
+ * @param target  the id of the instrument, account, participant or API key; empty for the whole venue.
+ */
+public record Restriction(long venueId, long eventId, long timeNs, Kind kind, String target, boolean isImposed)
+{
+    /** The audit trail stores these names. */
+    public enum Kind
+    {
+        MARKET_HALT, HALT, MARKET_KILL, PARTICIPANT_KILL, ACCOUNT_KILL, REVOKED_KEY, PASSWORD, FACTOR_RESET, DISABLED,
+        STAFF_DEMAND
+    }
+
+    /** Of the restrictions with one subject, only the newest counts. */
+    public String subject()
+    {
+        return kind + " " + target;
+    }
+}

@@ -1,0 +1,145 @@
+package io.gavel.ops.lost;
+
+import io.gavel.ops.lost.Restriction.Kind;
+import io.gavel.schema.AdminReportDecoder;
+import io.gavel.schema.ApiKeyRevokedDecoder;
+import io.gavel.schema.HaltDecoder;
+import io.gavel.schema.KillSwitchSetDecoder;
+import io.gavel.schema.LogonSetDecoder;
+import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.ParticipantDisabledDecoder;
+import io.gavel.schema.ParticipantEnabledDecoder;
+import io.gavel.schema.PasswordSetDecoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.ResumeTradingDecoder;
+import io.gavel.schema.SetFactorDecoder;
+import io.gavel.schema.StaffDemandSetDecoder;
+import io.gavel.schema.TradingPhase;
+import io.gavel.schema.TradingPhaseChangedDecoder;
+import io.gavel.venue.Epochs;
+import io.gavel.venue.EventStream;
+import org.agrona.DirectBuffer;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the {@link Restriction}s in one cluster's events. For one thread. */
+public final class RestrictionAdapter implements EventStream.EventConsumer
+{
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final List<Restriction> found = new ArrayList<>();
+    // The command whose effects may still follow; else null.
+    private Command command;
+    private int phaseChanges;
+
+    private record Command(long venueId, long eventId, long timeNs, int templateId)
+    {
+    }
+
+    /** What it has found since the last call, oldest first. Call it between batches of events. */
+    public List<Restriction> take()
+    {
+        final List<Restriction> taken = List.copyOf(found);
+        found.clear();
+        command = null;
+        return taken;
+    }
+
+    @Override
+    public void onEvent(
+        final int templateId, final DirectBuffer buffer, final int offset, final int length, final long eventSeq)
+    {
+        if (templateId == AdminReportDecoder.TEMPLATE_ID)
+        {
+            onReport(new AdminReportDecoder().wrapAndApplyHeader(buffer, offset, header));
+        }
+        else if (command != null && command.timeNs == EventStream.timeNs(buffer, offset))
+        {
+            onEffect(templateId, buffer, offset);
+        }
+    }
+
+    // A venue without an id has no epochs, by which a loss could be told.
+    private void onReport(final AdminReportDecoder report)
+    {
+        final boolean counts = report.rejectReasonRaw() == RejectReason.NONE.value() && report.venueId() > 0;
+        phaseChanges = 0;
+        command = !counts ? null : new Command(report.venueId(), Epochs.id(report.epoch(), report.eventSeq()),
+            report.timeNs(), report.commandTemplateId());
+    }
+
+    private void onEffect(final int templateId, final DirectBuffer buffer, final int offset)
+    {
+        switch (templateId)
+        {
+            case TradingPhaseChangedDecoder.TEMPLATE_ID ->
+                onPhase(new TradingPhaseChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case KillSwitchSetDecoder.TEMPLATE_ID ->
+                onSwitch(new KillSwitchSetDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case LogonSetDecoder.TEMPLATE_ID ->
+                onLogon(new LogonSetDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ApiKeyRevokedDecoder.TEMPLATE_ID -> add(Kind.REVOKED_KEY,
+                new ApiKeyRevokedDecoder().wrapAndApplyHeader(buffer, offset, header).keyId(), true);
+            case PasswordSetDecoder.TEMPLATE_ID -> add(Kind.PASSWORD,
+                new PasswordSetDecoder().wrapAndApplyHeader(buffer, offset, header).participantId(), true);
+            case ParticipantDisabledDecoder.TEMPLATE_ID -> add(Kind.DISABLED,
+                new ParticipantDisabledDecoder().wrapAndApplyHeader(buffer, offset, header).participantId(), true);
+            case ParticipantEnabledDecoder.TEMPLATE_ID -> add(Kind.DISABLED,
+                new ParticipantEnabledDecoder().wrapAndApplyHeader(buffer, offset, header).participantId(), false);
+            case StaffDemandSetDecoder.TEMPLATE_ID -> add(Kind.STAFF_DEMAND, "",
+                new StaffDemandSetDecoder().wrapAndApplyHeader(buffer, offset, header).demanded() != 0);
+            default ->
+            {
+                // It restricts nobody.
+            }
+        }
+    }
+
+    // No event says what a halt has named. One that stops a second instrument is the market's.
+    private void onPhase(final TradingPhaseChangedDecoder event)
+    {
+        final boolean isHalted = event.phase() == TradingPhase.HALTED;
+        if (command.templateId == HaltDecoder.TEMPLATE_ID && isHalted)
+        {
+            if (++phaseChanges == 1)
+            {
+                add(Kind.HALT, event.instrumentId(), true);
+            }
+            else if (phaseChanges == 2)
+            {
+                found.remove(found.size() - 1);
+                add(Kind.MARKET_HALT, "", true);
+            }
+        }
+        else if (command.templateId == ResumeTradingDecoder.TEMPLATE_ID && !isHalted && ++phaseChanges == 1)
+        {
+            add(Kind.HALT, event.instrumentId(), false);
+            add(Kind.MARKET_HALT, "", false);
+        }
+    }
+
+    private void onSwitch(final KillSwitchSetDecoder event)
+    {
+        switch (event.scope())
+        {
+            case ACCOUNT -> add(Kind.ACCOUNT_KILL, event.ownerId(), event.engaged() != 0);
+            case PARTICIPANT -> add(Kind.PARTICIPANT_KILL, event.ownerId(), event.engaged() != 0);
+            default -> add(Kind.MARKET_KILL, "", event.engaged() != 0);
+        }
+    }
+
+    // A later enrolment does not end a reset: the restored venue has the factors from before both.
+    private void onLogon(final LogonSetDecoder event)
+    {
+        if (command.templateId == SetFactorDecoder.TEMPLATE_ID && event.hasFactor() == 0)
+        {
+            add(Kind.FACTOR_RESET, event.participantId(), true);
+        }
+    }
+
+    private void add(final Kind kind, final Object target, final boolean isImposed)
+    {
+        found.add(
+            new Restriction(command.venueId, command.eventId, command.timeNs, kind, target.toString(), isImposed));
+    }
+}

@@ -1,0 +1,149 @@
+package io.gavel.ops.backup;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.GavelClient;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Reason;
+import io.gavel.ops.cli.Table;
+import io.gavel.ops.cli.VenueCommand;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.lost.Restriction;
+import io.gavel.ops.venue.VenueFolder;
+import io.gavel.venue.Epochs;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Lists the restrictions that the last restore has lost, and repeats them. */
+@Command(name = "lost", description = "List the halts, kills and ends of access that a restore has lost; repeat them.",
+    footer = {"", "It knows only what its sources have seen. ./gavel status warns until --repeat has succeeded."})
+public final class LostCommand extends VenueCommand
+{
+    @Option(names = "--from", split = ",", paramLabel = "DIR,...",
+        description = "What has outlived the restore: a console's --data, a backup, or an old node's directory " +
+        "(default: the console's and the backup of the venue's folder).")
+    private List<Path> sources = List.of();
+
+    @Option(names = "--repeat", description = "Impose them again, and end the warning. It needs --why.")
+    private boolean repeats;
+
+    @Option(names = "--except", split = ",", paramLabel = "N,...", description = "With --repeat: rows to leave out.")
+    private List<Integer> exceptions = List.of();
+
+    @Mixin
+    private Reason reason;
+
+    private final List<Repetition.Result> results = new ArrayList<>();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException
+    {
+        output.refuseIf(!repeats && !exceptions.isEmpty(), "--except belongs to --repeat");
+        if (repeats)
+        {
+            reason.check(output);
+        }
+        results.clear();
+
+        try (GavelClient client = venue.connectOperator(output))
+        {
+            final LostRestrictions found = find(client);
+            final List<Restriction> lost = found.list();
+            final Repetition repetition = new Repetition(client);
+            exceptions.forEach(row -> output.checkRange("--except", row, 1, lost.size()));
+            if (repeats)
+            {
+                reason.announce(output, venue, "These will be repeated:\n" + rows(lost, repetition, Output.object()));
+                for (final Restriction each : lost)
+                {
+                    results.add(exceptions.contains(results.size() + 1) ? Repetition.Result.LEFT_OUT :
+                        repetition.repeat(each, reason.of(client.operator())));
+                }
+            }
+
+            final boolean hasFailed = results.stream().anyMatch(Repetition.Result::hasFailed);
+            if (repeats && !hasFailed)
+            {
+                EachShard.send(client, shard -> reason.of(shard.operator()).endRestoreReview());
+            }
+            print(found, lost, repetition);
+            if (hasFailed)
+            {
+                throw new CommandFailure(
+                    "not all were repeated, so ./gavel status still warns: mend those, or leave them out by --except");
+            }
+        }
+        return 0;
+    }
+
+    private LostRestrictions find(final GavelClient client) throws IOException, InterruptedException
+    {
+        final List<Epochs> epochs = new ArrayList<>();
+        for (final GavelClient shard : EachShard.clients(client))
+        {
+            epochs.add(VenueOptions.await(shard.epochs()));
+        }
+        if (epochs.stream().allMatch(each -> each.restores().isEmpty()))
+        {
+            throw new CommandFailure("the venue has never been restored, so it has lost nothing");
+        }
+
+        final LostRestrictions found = new LostRestrictions(epochs, output::progress);
+        for (final Path source : sources.isEmpty() ? sourcesOfFolder() : sources)
+        {
+            output.refuseIf(!found.read(source) && !sources.isEmpty(),
+                "--from " + source + ": expected a console's --data, a backup, or a node's directory");
+        }
+        return found;
+    }
+
+    private List<Path> sourcesOfFolder() throws IOException
+    {
+        final Optional<VenueFolder> folder = venue.source().map(file -> file.toAbsolutePath().getParent())
+            .map(VenueFolder::new).filter(VenueFolder::exists);
+
+        return folder.isEmpty() ? List.of() : folder.get().witnessDirectories();
+    }
+
+    private void print(final LostRestrictions found, final List<Restriction> lost, final Repetition repetition)
+    {
+        final ObjectNode document = Output.object().put("repeated", repeats);
+        found.sources().stream().map(Path::toString).forEach(document.putArray("sources")::add);
+        final String read = found.sources().isEmpty() ?
+            "NOTHING WAS READ: name what has outlived the restore by --from" :
+            found.sources().stream().map(Path::toString).collect(Collectors.joining(", ", "read ", ""));
+
+        output.print(document, read + "\n" + rows(lost, repetition, document) +
+            "\nwhat these sources have not seen is not listed: ask your staff what they did last" +
+            (repeats ? "" : "\nrepeat them, and end the warning, by ./gavel lost --repeat"));
+    }
+
+    /** Adds them to the document, and gives the same as text. */
+    private String rows(final List<Restriction> lost, final Repetition repetition, final ObjectNode document)
+    {
+        final ArrayNode rows = document.putArray("restrictions");
+        final Table table = new Table(">N", "TIME", "ACTION", "RESULT");
+        for (int i = 0; i < lost.size(); i++)
+        {
+            final Restriction each = lost.get(i);
+            final Instant time = Instant.EPOCH.plusNanos(each.timeNs()).truncatedTo(ChronoUnit.SECONDS);
+            final String result = i < results.size() ? results.get(i).text() : null;
+            final String action = repetition.describe(each);
+            table.row(i + 1, time, action, result);
+            rows.addObject().put("row", i + 1).put("time", time.toString()).put("kind", each.kind().name())
+                .put("target", each.target()).put("action", action).put("result", result);
+        }
+        return lost.isEmpty() ? "nothing to repeat" : table.toString();
+    }
+}

@@ -1,0 +1,134 @@
+package io.gavel.ops.backup;
+
+import io.gavel.client.AdminReport;
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.client.StaffLogon;
+import io.gavel.ops.action.StaffChanges;
+import io.gavel.ops.cli.Participants;
+import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.lost.Restriction;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Scope;
+import io.gavel.venue.Listing;
+
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** Words a lost {@link Restriction}, and imposes it again. */
+final class Repetition
+{
+    private static final int FIRST_OPERATOR_ID = 0;
+
+    private final GavelClient client;
+    private final Map<Integer, String> names;
+
+    /** What came of one, and whether a restriction is still missing that this command should have imposed. */
+    record Result(String text, boolean hasFailed)
+    {
+        static final Result REPEATED = new Result("repeated", false);
+        static final Result NOT_NEEDED = new Result("not needed", false);
+        static final Result LEFT_OUT = new Result("left out", false);
+        static final Result BY_HAND = new Result("DO IT BY HAND: it would lock you or the venue's programs out", false);
+    }
+
+    Repetition(final GavelClient client)
+    {
+        this.client = client;
+        names = Participants.allNames(client);
+        // Asking fills what the client knows.
+        client.instruments();
+    }
+
+    String describe(final Restriction lost)
+    {
+        return switch (lost.kind())
+        {
+            case MARKET_HALT -> "halt the market";
+            case HALT -> "halt " + (listing(lost) == null ? "#" + lost.target() : listing(lost).symbol());
+            case MARKET_KILL -> "kill the market, which cancels all orders";
+            case PARTICIPANT_KILL -> "kill participant " + name(lost);
+            case ACCOUNT_KILL -> "kill account " + lost.target();
+            case REVOKED_KEY -> "revoke the key " + lost.target();
+            case PASSWORD -> "end the old password of " + name(lost) + ", who then needs a new one";
+            case FACTOR_RESET -> "reset the second factors of " + name(lost);
+            case DISABLED -> "disable " + name(lost);
+            case STAFF_DEMAND -> "demand a second factor of all staff";
+        };
+    }
+
+    Result repeat(final Restriction lost, final GavelOperator operator) throws InterruptedException
+    {
+        if (locksOut(lost))
+        {
+            return Result.BY_HAND;
+        }
+        return switch (lost.kind())
+        {
+            case MARKET_HALT -> resultOf(operator.day().haltMarket());
+            case HALT ->
+                listing(lost) == null ? Result.NOT_NEEDED : resultOf(operator.day().halt(listing(lost).symbol()));
+            case MARKET_KILL -> resultOf(operator.risk().kill(Scope.MARKET, 0));
+            case PARTICIPANT_KILL -> resultOf(operator.risk().kill(Scope.PARTICIPANT, id(lost)));
+            case ACCOUNT_KILL -> resultOf(operator.risk().kill(Scope.ACCOUNT, id(lost)));
+            case REVOKED_KEY -> resultOf(operator.revokeApiKey(lost.target()));
+            // No event has the new password, so the old one gives way to one that nobody knows.
+            case PASSWORD -> resultOf(operator.setPassword(id(lost), Secrets.random().toCharArray()));
+            case FACTOR_RESET -> resetFactor(id(lost), operator);
+            case DISABLED -> resultOf(operator.disableParticipant(id(lost)));
+            case STAFF_DEMAND -> resultOf(operator.staff().demand(true));
+        };
+    }
+
+    private boolean locksOut(final Restriction lost)
+    {
+        return switch (lost.kind())
+        {
+            case PASSWORD -> id(lost) == client.participantId() || id(lost) == FIRST_OPERATOR_ID;
+            case PARTICIPANT_KILL, FACTOR_RESET, DISABLED -> id(lost) == client.participantId();
+            default -> false;
+        };
+    }
+
+    private Result resetFactor(final int participantId, final GavelOperator operator) throws InterruptedException
+    {
+        final long factorId = StaffChanges.list(client).logons().stream()
+            .filter(logon -> logon.participantId() == participantId).mapToLong(StaffLogon::factorId).findAny()
+            .orElse(0);
+
+        return factorId == 0 ? Result.NOT_NEEDED : resultOf(operator.staff().setFactor(participantId, factorId, 0));
+    }
+
+    // What the venue does not know was lost too, or is gone already.
+    private static Result resultOf(final CompletableFuture<AdminReport> answer) throws InterruptedException
+    {
+        final AdminReport report = VenueOptions.await(answer);
+        final RejectReason reason = report.rejectReason();
+        final boolean isGone = reason.name().startsWith("UNKNOWN_") || reason == RejectReason.INSTRUMENT_DELISTED;
+        if (reason == RejectReason.ALREADY_SO || isGone)
+        {
+            return Result.NOT_NEEDED;
+        }
+        if (report.isRejected())
+        {
+            return new Result("FAILED: " + reason, true);
+        }
+        return report.hasMissedShards() ? new Result("FAILED: " + report.why(), true) : Result.REPEATED;
+    }
+
+    private Listing listing(final Restriction lost)
+    {
+        return client.knownInstrument(id(lost));
+    }
+
+    private String name(final Restriction lost)
+    {
+        return Participants.shown(names, id(lost));
+    }
+
+    private static int id(final Restriction lost)
+    {
+        return Integer.parseInt(lost.target());
+    }
+}

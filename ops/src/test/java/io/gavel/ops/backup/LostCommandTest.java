@@ -1,0 +1,112 @@
+package io.gavel.ops.backup;
+
+import io.gavel.ops.Run;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPairGenerator;
+import java.util.Base64;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+@Tag("slow")
+class LostCommandTest
+{
+    private static final String WARNING = "A restore may have given back access";
+
+    @TempDir
+    private Path dir;
+
+    @Test
+    void shouldRepeatWhatWasLostAndNotWhatWasKeptOrEnded() throws Exception
+    {
+        try (RestoredVenue venue = new RestoredVenue(1, dir))
+        {
+            assertTrue(venue.run("lost").err().contains("never been restored"));
+            final String key = addKey(venue);
+            venue.ok("kill account 2 --why kept");
+            final Path backup = venue.copy("backup");
+            final Path password = Files.writeString(dir.resolve("new"), "another");
+            for (final String line : List.of("halt", "resume", "halt MSFT", "kill account 1", "release account 1",
+                "kill participant bob", "key revoke " + key,
+                "participant password alice --new-password-file " + password, "participant disable bob"))
+            {
+                venue.ok(line + " --why lost");
+            }
+            venue.restore(backup, "");
+            venue.awaitStatus(WARNING);
+            final String lost = "lost --from " + dir.resolve("lost0");
+
+            assertEquals(List.of("halt MSFT", "kill participant bob", "revoke the key " + key,
+                "end the old password of alice, who then needs a new one", "disable bob"),
+                column(venue, lost, "action"));
+            assertTrue(venue.ok("key list").contains(key));
+            assertEquals(2, venue.run(lost + " --repeat").status());
+            assertEquals(2, venue.run(lost + " --repeat --except 6 --why wrong").status());
+            assertEquals(2, venue.run("lost --from " + dir).status());
+            assertTrue(venue.ok("lost").contains("NOTHING WAS READ"));
+            venue.awaitStatus(WARNING);
+
+            assertEquals(List.of("repeated", "left out", "repeated", "repeated", "repeated"),
+                column(venue, lost + " --repeat --except 2 --why restore", "result"));
+            assertFalse(venue.ok("key list").contains(key));
+            assertTrue(venue.run("halt MSFT --why again").err().contains("ALREADY_SO"));
+            assertEquals(1, venue.run("account show" + venue.as("alice")).status());
+            assertEquals(1, venue.run("account show" + venue.as("bob")).status());
+            venue.awaitStatus("The venue is healthy.");
+
+            // A source that has the repetitions too leaves only the one that was left out.
+            assertEquals(List.of("kill participant bob"),
+                column(venue, lost + "," + venue.nodes.cluster().dataDir(0), "action"));
+        }
+    }
+
+    @Test
+    void shouldRepeatTheMarketsHaltAndLeaveTheOwnPasswordToItsOwner() throws Exception
+    {
+        try (RestoredVenue venue = new RestoredVenue(1, dir))
+        {
+            venue.ok("participant add olga --role OPERATOR --new-password-file " + dir.resolve("password"));
+            final Path backup = venue.copy("backup");
+            venue.ok("halt --why lost");
+            venue.ok("participant password olga --why lost --new-password-file " + dir.resolve("password"));
+            venue.ok("participant add carol --new-password-file " + dir.resolve("password"));
+            venue.ok("participant disable carol --why lost");
+            venue.restore(backup, "--closed");
+
+            final List<String> results = column(
+                venue, "lost --repeat --why restore --from " + dir.resolve("lost0") + venue.as("olga"), "result");
+            venue.ok("open --why restore" + venue.as("olga"));
+
+            assertEquals(List.of("repeated", Repetition.Result.BY_HAND.text(), "not needed"), results);
+            assertTrue(venue.run("order new AAPL buy 1 320.00" + venue.as("alice")).toString()
+                .contains("INSTRUMENT_HALTED"));
+            venue.ok("resume --why over");
+            venue.ok("order new AAPL buy 1 320.00" + venue.as("alice"));
+        }
+    }
+
+    private String addKey(final RestoredVenue venue) throws Exception
+    {
+        final byte[] encoded = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPublic().getEncoded();
+        final Path pem = Files.writeString(dir.resolve("key.pem"), "-----BEGIN PUBLIC KEY-----\n" +
+            Base64.getEncoder().encodeToString(encoded) + "\n-----END PUBLIC KEY-----\n");
+
+        return venue.run("key new --for alice --json --ed25519 " + pem).json().path("apiKey").asText();
+    }
+
+    private static List<String> column(final RestoredVenue venue, final String line, final String field)
+        throws IOException
+    {
+        final Run run = venue.run(line + " --json");
+        assertEquals(0, run.status(), run::toString);
+        return run.json().path("restrictions").findValuesAsText(field);
+    }
+}
