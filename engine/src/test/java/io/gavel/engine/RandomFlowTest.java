@@ -64,7 +64,8 @@ class RandomFlowTest
                 case 1 -> exchange.onSessionClosed(sessionId, nowNs);
                 case 2 -> exchange.onMessage(sessionId, new UnsafeBuffer(bytes), 0, bytes.length, nowNs);
                 case 3 -> exchange.onTimer(number, nowNs);
-                default -> exchange.onNewLeadershipTerm(nowNs, (int)number, restores);
+                // Every second restore leaves the venue closed.
+                default -> exchange.onNewLeadershipTerm(nowNs, (int)number, restores, restores % 2 * restores);
             }
         }
 

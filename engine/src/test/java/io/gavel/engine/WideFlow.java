@@ -11,10 +11,12 @@ import io.gavel.schema.CorrectTradeEncoder;
 import io.gavel.schema.DayRollQueryEncoder;
 import io.gavel.schema.DelistInstrumentEncoder;
 import io.gavel.schema.DirectoryQueryEncoder;
+import io.gavel.schema.EndRestoreReviewEncoder;
 import io.gavel.schema.EpochQueryEncoder;
 import io.gavel.schema.FeeQueryEncoder;
 import io.gavel.schema.FeeTableQueryEncoder;
 import io.gavel.schema.MessageHeaderEncoder;
+import io.gavel.schema.OpenVenueEncoder;
 import io.gavel.schema.ResumeEncoder;
 import io.gavel.schema.Role;
 import io.gavel.schema.Selection;
@@ -87,6 +89,7 @@ final class WideFlow
         final int dice = dice(1_000);
         encoder.why = "test";
         worth.step();
+        endRestore();
         if (dice < 60)
         {
             sendBatch(1 + dice(RandomFlow.TRADERS));
@@ -291,6 +294,19 @@ final class WideFlow
     {
         final long usedBytes = Math.max(venue.capacity().usedBytes(), 1 << 20);
         return 0 == dice(4) ? usedBytes * 32 / 31 + dice(100_000) : usedBytes * (3 + dice(8));
+    }
+
+    private void endRestore()
+    {
+        if (venue.afterRestore().isClosed() && 0 == dice(10))
+        {
+            flow.send(OPERATOR, end(begin(new OpenVenueEncoder()).clientSeq(flow.seq(OPERATOR)).why(encoder.why)));
+        }
+        if (venue.afterRestore().awaitsReview && 0 == dice(30))
+        {
+            flow.send(
+                OPERATOR, end(begin(new EndRestoreReviewEncoder()).clientSeq(flow.seq(OPERATOR)).why(encoder.why)));
+        }
     }
 
     // What comes from the nodes, or follows a change of theirs.

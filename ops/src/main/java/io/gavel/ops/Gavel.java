@@ -12,6 +12,7 @@ import io.gavel.ops.backup.LostCommand;
 import io.gavel.ops.backup.OpenCommand;
 import io.gavel.ops.backup.PurgeCommand;
 import io.gavel.ops.backup.RebuildNodeCommand;
+import io.gavel.ops.backup.RecoverCommand;
 import io.gavel.ops.backup.RestoreCommand;
 import io.gavel.ops.capacity.CapacityCommand;
 import io.gavel.ops.capacity.PlanCommand;
@@ -162,6 +163,7 @@ import java.util.function.Function;
         PlanCommand.class,
         UpgradeCommand.class,
         RestoreCommand.class,
+        RecoverCommand.class,
         LostCommand.class,
         OpenCommand.class,
         RebuildNodeCommand.class,

@@ -217,7 +217,14 @@ final class SessionStore implements MessageStore, AutoCloseable
         }
     }
 
-    private static List<Path> files(final Path fixDirectory) throws IOException
+    /** Opens one of the {@link #files} of a backup, which has no journals. */
+    static SessionStore ofBackup(final Path file) throws IOException, SQLException
+    {
+        Files.createFile(withSuffix(file, JOURNAL_SUFFIX));
+        return new SessionStore(file, new Journals(), Clock.systemUTC(), Retention.DEFAULT, 0);
+    }
+
+    static List<Path> files(final Path fixDirectory) throws IOException
     {
         final List<Path> all = new ArrayList<>();
         final Path stores = fixDirectory.resolve(DIRECTORY);

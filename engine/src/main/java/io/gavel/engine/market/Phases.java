@@ -95,9 +95,11 @@ public final class Phases implements Trading.Pauses
 
     private boolean isHalted(final Instrument instrument, final TradingPhase target)
     {
-        return instrument.trading().isHalted || venue.markets().isHalted(instrument.instrumentId()) ||
-            venue.corporateAction().freezes(instrument) || venue.otherClusters().halts(instrument, target) ||
-            venue.afterRestore().isClosed();
+        final boolean awaitsOperator = instrument.trading().isHalted ||
+            venue.markets().isHalted(instrument.instrumentId()) || venue.afterRestore().isClosed();
+
+        return awaitsOperator || venue.corporateAction().freezes(instrument) ||
+            venue.otherClusters().halts(instrument, target);
     }
 
     // Whether the orders that were collected have to trade before the instrument enters a phase.

@@ -9,6 +9,7 @@ import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.ServerCommand;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.ShardOption;
+import io.gavel.ops.venue.FolderBackup;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.process.ShutdownHook;
 import io.gavel.venue.ConsumerPlace;
@@ -64,6 +65,10 @@ public final class BackupCommand extends ServerCommand
         description = "A node's configuration, whose members and key are used instead of an operator's password.")
     private Path config;
 
+    @Option(names = "--folder", paramLabel = "DIR", description = "A machine's folder of ./gavel init --backup. Its " +
+        "configuration, secrets, ledger, console and FIX sessions are copied too, sealed to its backup.pub.")
+    private Path folder;
+
     @Option(names = "--host", paramLabel = "ADDRESS",
         description = "This machine's address, as the nodes reach it (default: found out).")
     private String host;
@@ -86,6 +91,8 @@ public final class BackupCommand extends ServerCommand
     private final NavigableMap<Integer, ClusterCopy> copies = new ConcurrentSkipListMap<>();
     // Null without --config.
     private NodeContext node;
+    // Null without --folder.
+    private volatile SealingAgent sealing;
 
     @Override
     public Integer call() throws IOException, InterruptedException
@@ -98,7 +105,8 @@ public final class BackupCommand extends ServerCommand
         output.refuseIf(Files.exists(dir) && !Files.isDirectory(dir), "--dir " + dir + " is no directory");
         output.refuseIf(config != null && shard.isGiven(), "--config and --shard both name a cluster: leave one out");
         node = config == null ? null : NodeConfiguration.settings(config, output);
-        final Closeable closing = () -> CloseHelper.closeAll(copies.values());
+        final FolderBackup ofFolder = folder == null ? null : new FolderBackup(folder, dir, System::nanoTime);
+        final Closeable closing = () -> CloseHelper.closeAll(sealing, () -> CloseHelper.closeAll(copies.values()));
         final ShutdownHook hook = ShutdownHook.add("backup", () -> CloseHelper.close(closing));
         try (hook; closing)
         {
@@ -114,6 +122,10 @@ public final class BackupCommand extends ServerCommand
                 followMap(ShardPage.ask(copies.get(0).members));
             }
             requireAnyCopy();
+            if (ofFolder != null)
+            {
+                sealing = new SealingAgent(ofFolder, problem -> output.progress("gavel backup: " + problem));
+            }
             metrics.addStatus(() -> document().toString());
             metrics.serveDuring(
                 "backup", new BackupMonitor(dir, () -> copies.values().stream().map(copy -> copy.report).toList(),
@@ -194,6 +206,10 @@ public final class BackupCommand extends ServerCommand
         final ObjectNode document = copies.get(0).report.document();
         copies.tailMap(1).forEach((id, copy) ->
             document.withArrayProperty("shards").add(copy.report.document().put("shardId", id)));
+        if (sealing != null)
+        {
+            sealing.problems().forEach(document.putArray("sealingProblems")::add);
+        }
         return document;
     }
 
@@ -222,7 +238,14 @@ public final class BackupCommand extends ServerCommand
             output.print(document(), copies.entrySet().stream()
                 .map(each -> (copies.size() == 1 ? "" : "shard " + each.getKey() + ": ") + each.getValue()
                 .report.line())
-                .collect(Collectors.joining("\n")));
+                .collect(Collectors.joining("\n")) + unsealed());
         }
+    }
+
+    private String unsealed()
+    {
+        final List<String> problems = sealing == null ? List.of() : sealing.problems();
+
+        return problems.isEmpty() ? "" : "; NOT SEALED: " + problems.get(0);
     }
 }

@@ -11,9 +11,9 @@ import io.gavel.ops.cli.Errors;
 import io.gavel.ops.lost.Restriction;
 import io.gavel.ops.lost.RestrictionAdapter;
 import io.gavel.ops.lost.RestrictionTable;
-import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.EventStream;
+import io.gavel.venue.PackedEvents;
 import io.gavel.venue.ShardMap;
 
 import java.io.IOException;
@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 /** Collects the restrictions that a venue's last restore has lost, from whatever has outlived it. */
 final class LostRestrictions
 {
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final PackedEvents packed = new PackedEvents();
     private final Map<Long, Epochs> epochsByVenueId = new HashMap<>();
     private final Map<String, Restriction> newestBySubject = new HashMap<>();
     private final List<Path> read = new ArrayList<>();
@@ -115,7 +115,7 @@ final class LostRestrictions
         {
             while (batches.next())
             {
-                EventStream.forEachEvent(header, batches.buffer(), batches.offset(), batches.length(), adapter);
+                packed.forEachEvent(batches.buffer(), batches.offset(), batches.length(), adapter);
                 adapter.take().forEach(this::add);
             }
         }
@@ -141,7 +141,7 @@ final class LostRestrictions
         {
             if (batches.next())
             {
-                EventStream.forEachEvent(header, batches.buffer(), batches.offset(), batches.length(),
+                packed.forEachEvent(batches.buffer(), batches.offset(), batches.length(),
                     (templateId, buffer, offset, length, eventSeq) -> firstSeq[0] = Math.min(firstSeq[0], eventSeq));
             }
         }

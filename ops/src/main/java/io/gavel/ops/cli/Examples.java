@@ -78,6 +78,7 @@ public final class Examples
         upgrade --from /var/lib/gavel/node0 --to /var/lib/gavel/node0-new
         restore --from /var/backups/gavel --to node0,node1,node2 --closed
         restore --from backup --also survivor --to node0,node1,node2 --gateway http://host1:8091/
+        recover --from /mnt/backup --key backup.key --to venue
         lost --from /var/backups/gavel,/var/lib/gavel/console
         lost --repeat --except 2 --why "restore of 3 March"
         open --why "the lost restrictions are repeated"

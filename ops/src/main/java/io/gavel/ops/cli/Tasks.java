@@ -20,7 +20,7 @@ public final class Tasks
         After the trade: report
         Watch: status top doctor capacity hash explain
         Run one process: node gateway client-gateway drop-copy kafka-export console reporter courier
-        Back up and repair: snapshot snapshots backup restore lost open rebuild-node purge consumer
+        Back up and repair: snapshot snapshots backup restore recover lost open rebuild-node purge consumer
         Change the machines: members promote shard
         Look into stored data: verify audit describe diff log
         Upgrade: upgrade activate strict alerts

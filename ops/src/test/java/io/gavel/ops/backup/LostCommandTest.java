@@ -34,11 +34,11 @@ class LostCommandTest
             venue.ok("kill account 2 --why kept");
             final Path backup = venue.copy("backup");
             final Path password = Files.writeString(dir.resolve("new"), "another");
-            for (final String line : List.of("halt", "resume", "halt MSFT", "kill account 1", "release account 1",
-                "kill participant bob", "key revoke " + key,
+            for (final String line : List.of("halt --market", "resume --market", "halt MSFT", "kill account 1",
+                "release account 1", "kill participant bob", "key revoke --for alice " + key,
                 "participant password alice --new-password-file " + password, "participant disable bob"))
             {
-                venue.ok(line + " --why lost");
+                venue.ok(line.startsWith("key") ? line : line + " --why lost");
             }
             venue.restore(backup, "");
             venue.awaitStatus(WARNING);
@@ -47,7 +47,7 @@ class LostCommandTest
             assertEquals(List.of("halt MSFT", "kill participant bob", "revoke the key " + key,
                 "end the old password of alice, who then needs a new one", "disable bob"),
                 column(venue, lost, "action"));
-            assertTrue(venue.ok("key list").contains(key));
+            assertTrue(venue.ok("key list --for alice").contains(key));
             assertEquals(2, venue.run(lost + " --repeat").status());
             assertEquals(2, venue.run(lost + " --repeat --except 6 --why wrong").status());
             assertEquals(2, venue.run("lost --from " + dir).status());
@@ -56,7 +56,7 @@ class LostCommandTest
 
             assertEquals(List.of("repeated", "left out", "repeated", "repeated", "repeated"),
                 column(venue, lost + " --repeat --except 2 --why restore", "result"));
-            assertFalse(venue.ok("key list").contains(key));
+            assertFalse(venue.ok("key list --for alice").contains(key));
             assertTrue(venue.run("halt MSFT --why again").err().contains("ALREADY_SO"));
             assertEquals(1, venue.run("account show" + venue.as("alice")).status());
             assertEquals(1, venue.run("account show" + venue.as("bob")).status());
@@ -75,7 +75,7 @@ class LostCommandTest
         {
             venue.ok("participant add olga --role OPERATOR --new-password-file " + dir.resolve("password"));
             final Path backup = venue.copy("backup");
-            venue.ok("halt --why lost");
+            venue.ok("halt --market --why lost");
             venue.ok("participant password olga --why lost --new-password-file " + dir.resolve("password"));
             venue.ok("participant add carol --new-password-file " + dir.resolve("password"));
             venue.ok("participant disable carol --why lost");
@@ -88,7 +88,7 @@ class LostCommandTest
             assertEquals(List.of("repeated", Repetition.Result.BY_HAND.text(), "not needed"), results);
             assertTrue(venue.run("order new AAPL buy 1 320.00" + venue.as("alice")).toString()
                 .contains("INSTRUMENT_HALTED"));
-            venue.ok("resume --why over");
+            venue.ok("resume --market --why over");
             venue.ok("order new AAPL buy 1 320.00" + venue.as("alice"));
         }
     }

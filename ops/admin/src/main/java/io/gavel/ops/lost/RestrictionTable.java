@@ -10,7 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
-/** The table of an audit trail that has the newest {@link Restriction} of each subject. A restore leaves it as it is. */
+/** An audit trail's table of the newest {@link Restriction} of each subject. A restore leaves it as it is. */
 public final class RestrictionTable
 {
     /** In a console's directory. */

@@ -47,6 +47,12 @@ final class FirstStart
         }
     }
 
+    /** For a folder of a venue that has run elsewhere. */
+    void skip() throws IOException
+    {
+        SyncedFiles.replace(done, new byte[0]);
+    }
+
     /** Applies the folder's file. On a machine without one, waits until the machine that has it has done so. */
     void run(final FolderVenue venue, final FolderShards shards, final Consumer<String> progress)
         throws IOException, InterruptedException

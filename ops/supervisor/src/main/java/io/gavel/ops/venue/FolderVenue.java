@@ -206,6 +206,10 @@ final class FolderVenue implements AutoCloseable
         {
             command.addAll(service.shardCommands());
         }
+        if (service.is(FolderProcess.CONSOLE) && service.option("--backup") == null)
+        {
+            BackupSetup.backupsOf(folder).stream().limit(1).forEach(dir -> command.add("--backup=" + dir));
+        }
         if (notifier != null && service.option("--notifier") == null &&
             (service.is(FolderProcess.CONSOLE) || service.is(FolderProcess.CLIENT_GATEWAY) &&
             command.contains("serve")))

@@ -77,12 +77,25 @@ public final class InitCommand extends GavelCommand
         description = "Once for each new shard: the 1, 3, 5 or 7 machines of its nodes (default: those of shard 0).")
     private List<String> shardHosts = List.of();
 
+    @Option(names = "--backup", paramLabel = "DIR",
+        description = "Where up keeps a backup of all that a new machine needs: a disk of another machine, mounted " +
+        "on each host. It is also for a venue that has none yet.")
+    private Path backup;
+
     @Mixin
     private DemandOptions demandOptions;
 
     @Override
     public Integer call() throws IOException
     {
+        if (backup != null)
+        {
+            BackupSetup.check(directory, backup);
+            if (Files.isDirectory(directory) && !new VenueFolder(directory).machines().isEmpty())
+            {
+                return addBackup();
+            }
+        }
         if (shards != null)
         {
             output.checkRange("--shards", shards, 1, ShardMap.SHARDS_MAX);
@@ -107,6 +120,10 @@ public final class InitCommand extends GavelCommand
                 new NewShards(directory).add(ofShards,
                 port == null ? null : port + NewVenue.Ports.count(nodesHere(), settings.groups), output::progress)
                 .stream()).distinct().toList();
+            if (backup != null)
+            {
+                BackupSetup.add(directory, backup);
+            }
             SyncedFiles.syncTree(directory);
             print(folders);
             return 0;
@@ -121,6 +138,36 @@ public final class InitCommand extends GavelCommand
         }
     }
 
+    private int addBackup() throws IOException
+    {
+        output.refuseIf(shapesVenue() || shards != null || !shardHosts.isEmpty() || port != null,
+            directory + " is a venue already: give --backup without other options");
+        BackupSetup.add(directory, backup);
+
+        output.print(Output.object().put("directory", directory.toString()).put("backupKey", backupKey().toString()),
+            directory + " has a backup from its next start on. With several hosts, first copy " +
+            VenueFolder.PROCESSES + ", " + BackupSetup.PUBLIC_KEY + " and " + BackupSetup.OPERATORS_FOLDER +
+            " to each.\n" + keyAdvice().strip());
+        return 0;
+    }
+
+    private boolean shapesVenue()
+    {
+        return !hosts.isEmpty() || !standby.isEmpty() || tunnelNetwork != null || nodes != null || groups != null ||
+            demandOptions.isGiven();
+    }
+
+    private Path backupKey()
+    {
+        return directory.resolve(BackupSetup.PRIVATE_KEY);
+    }
+
+    private String keyAdvice()
+    {
+        return backup == null ? "" : "Move " + backupKey() + " to a safe place, apart from this machine and from " +
+            "the backup. Without it, ./gavel recover can't open the backup.\n";
+    }
+
     private int shardCount()
     {
         return shards == null ? 1 : shards;
@@ -128,8 +175,7 @@ public final class InitCommand extends GavelCommand
 
     private int extend() throws IOException
     {
-        if (!hosts.isEmpty() || !standby.isEmpty() || tunnelNetwork != null || nodes != null || groups != null ||
-            demandOptions.isGiven())
+        if (shapesVenue())
         {
             throw output.wrongArgument(
                 directory + " is a venue already: only --shards, --shard-hosts and --port can add to it");
@@ -326,7 +372,11 @@ public final class InitCommand extends GavelCommand
         final ObjectNode document = Output.object().put("directory", directory.toString());
         folders.stream().map(Path::toString).forEach(document.putArray("folders")::add);
         final String market = "The first start applies " + folders.get(0).resolve(VenueFolder.MARKET) +
-            ", which has two instruments and two traders.\n";
+            ", which has two instruments and two traders.\n" + keyAdvice();
+        if (backup != null)
+        {
+            document.put("backupKey", backupKey().toString());
+        }
         output.print(document, hosts.isEmpty() ?
             "Wrote a venue into " + directory + ".\n" + market + "Start it:\n  ./gavel up " + directory :
             "Wrote a folder for each machine. Keep " + directory + " on your own machine: it has the operator's " +

@@ -149,6 +149,8 @@ public final class VenueHosts
             NewVenue.Ports.USUAL : NewVenue.Ports.from(gateway.getPort(), model.nodeFiles().size());
         final NewVenue venue =
             new NewVenue(settingsOf(model, processes), ports, VenueSecrets.of(model), authority(model));
+        // The model may be the folder that is written anew.
+        final List<Path> backups = BackupSetup.backupsOf(model);
         final int connection = freeConnection();
         final String certificates = Files.readString(directory.resolve(VenueFolder.CERTIFICATES));
         for (int id = 0; id <= NewVenue.CONNECTION_MAX; id++)
@@ -165,6 +167,11 @@ public final class VenueHosts
         if (tunnels != null)
         {
             tunnels.renewKey(host);
+        }
+        if (!backups.isEmpty())
+        {
+            BackupSetup.follow(
+                directory, folder, backups.get(0), Files.readString(model.path().resolve(BackupSetup.PUBLIC_KEY)));
         }
         return folder.path();
     }

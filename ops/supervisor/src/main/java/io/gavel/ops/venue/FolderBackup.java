@@ -1,0 +1,212 @@
+package io.gavel.ops.venue;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.format.Directories;
+import io.gavel.format.SyncedFiles;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Errors;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.seal.LiveDatabase;
+import io.gavel.ops.seal.SealKeys;
+import io.gavel.ops.seal.SealedFile;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.PublicKey;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Keeps sealed copies of a machine's configuration and {@link FolderStore}s in a backup's directory. Each copy is
+ * replaced in one step. For one thread.
+ */
+public final class FolderBackup
+{
+    /** In a backup's directory. */
+    public static final String DIRECTORY = "sealed";
+    /** In that: when the last round began, and what it could not copy. */
+    public static final String STATE = "state.json";
+
+    static final String SUFFIX = ".sealed";
+    static final String CONFIGURATION = "folder" + SUFFIX;
+    /** In {@link #DIRECTORY} and in the machine's data. A blank machine must not overwrite a lost one's copies. */
+    static final String MACHINE_ID = "backup.id";
+
+    // A large ledger must not keep the disks busy.
+    private static final int PAUSE_PER_COPY_TIME = 20;
+
+    private final VenueFolder folder;
+    private final Path sealed;
+    private final PublicKey key;
+    private final LongSupplier nanoClock;
+    private final Map<Path, Copy> copies = new HashMap<>();
+
+    /** The times and sizes of the files when they were copied, and when they may be copied again. */
+    private record Copy(String stamp, long dueNs)
+    {
+    }
+
+    private interface Sealing
+    {
+        void into(Path draft) throws IOException;
+    }
+
+    private interface Step
+    {
+        void run() throws IOException;
+    }
+
+    /** Fails unless {@code init --backup} has prepared the folder. */
+    public FolderBackup(final Path folder, final Path backup, final LongSupplier nanoClock) throws IOException
+    {
+        this.folder = new VenueFolder(folder.toAbsolutePath().normalize());
+        this.nanoClock = nanoClock;
+        sealed = backup.resolve(DIRECTORY);
+        if (!this.folder.exists() || !Files.exists(folder.resolve(BackupSetup.PUBLIC_KEY)))
+        {
+            throw new CommandFailure(
+                folder + " has no " + BackupSetup.PUBLIC_KEY + ": expected a folder of ./gavel init --backup");
+        }
+        key = SealKeys.readPublic(folder.resolve(BackupSetup.PUBLIC_KEY));
+    }
+
+    /** Copies what has changed and is due. Gives a sentence on each thing that it could not copy. */
+    public List<String> round()
+    {
+        final Instant began = Instant.now();
+        final List<String> problems = new ArrayList<>();
+        attempt(this::claim, problems);
+        if (!problems.isEmpty())
+        {
+            return problems;
+        }
+
+        attempt(this::copyConfiguration, problems);
+        attempt(() -> copyStores(problems), problems);
+        final ObjectNode state = Output.object().put("time", began.toString());
+        problems.forEach(state.putArray("problems")::add);
+        attempt(() -> SyncedFiles.replace(sealed.resolve(STATE), Output.JSON.writeValueAsBytes(state)), problems);
+        return problems;
+    }
+
+    // One file that fails must not keep the others from being copied.
+    private static void attempt(final Step step, final List<String> problems)
+    {
+        try
+        {
+            step.run();
+        }
+        catch (final IOException | RuntimeException e)
+        {
+            problems.add(Errors.describe(e));
+        }
+    }
+
+    private void claim() throws IOException
+    {
+        final Path own = Secrets.directory(folder.data()).resolve(MACHINE_ID);
+        final Path stored = Secrets.directory(sealed).resolve(MACHINE_ID);
+        if (!Files.exists(own))
+        {
+            Secrets.write(own, Secrets.random());
+        }
+        if (!Files.exists(stored))
+        {
+            copies.clear();
+            Secrets.write(stored, Files.readString(own));
+        }
+        if (Files.mismatch(own, stored) >= 0)
+        {
+            throw new CommandFailure(sealed + " is of another machine, so nothing is sealed: take it over by " +
+                "./gavel recover, or move it away");
+        }
+    }
+
+    private void copyConfiguration() throws IOException
+    {
+        final List<Path> files = BackupSetup.configurationOf(folder.path());
+        copy(sealed.resolve(CONFIGURATION), files, draft -> SealedFile.write(draft, key, folder.path(), files));
+    }
+
+    private void copyStores(final List<String> problems) throws IOException
+    {
+        for (final FolderStore store : FolderStore.of(folder))
+        {
+            attempt(() -> copy(store, problems), problems);
+        }
+    }
+
+    private void copy(final FolderStore store, final List<String> problems) throws IOException
+    {
+        final Path dir = store.directory();
+        final Path place = sealed.resolve(store.name());
+        final Set<Path> targets = new HashSet<>();
+        for (final Path file : store.files())
+        {
+            final Path target = place.resolve(dir.relativize(file) + SUFFIX);
+            final LiveDatabase database = new LiveDatabase(file, store.kind() != FolderStore.Kind.FIX);
+            final Sealing sealing = file.toString().endsWith(".db") ?
+                draft -> database.seal(draft, key, dir) : draft -> SealedFile.write(draft, key, dir, List.of(file));
+            targets.add(target);
+            attempt(() -> copy(target, List.of(file, database.log()), sealing), problems);
+        }
+
+        // A FIX session that was removed must not come back. A store without any file may be an unmounted disk.
+        for (final Path old : targets.isEmpty() ? List.<Path>of() : copiesIn(place))
+        {
+            if (!targets.contains(old))
+            {
+                Files.delete(old);
+                copies.remove(old);
+            }
+        }
+    }
+
+    /** The sealed files below a directory, which may not exist. */
+    static List<Path> copiesIn(final Path place) throws IOException
+    {
+        if (!Files.isDirectory(place))
+        {
+            return List.of();
+        }
+        try (Stream<Path> all = Files.walk(place))
+        {
+            return all.filter(file -> Files.isRegularFile(file) && file.toString().endsWith(SUFFIX)).toList();
+        }
+    }
+
+    private void copy(final Path target, final List<Path> sources, final Sealing sealing) throws IOException
+    {
+        final long startNs = nanoClock.getAsLong();
+        final String stamp = sources.stream().map(Path::toFile)
+            .map(file -> file + " " + file.lastModified() + " " + file.length()).toList().toString();
+        final Copy last = copies.get(target);
+        if (last != null && (last.stamp.equals(stamp) || startNs - last.dueNs < 0))
+        {
+            return;
+        }
+
+        final Path draft = Directories.create(target.getParent()).resolve(target.getFileName() + ".tmp");
+        try
+        {
+            sealing.into(draft);
+            Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
+            SyncedFiles.sync(target.getParent());
+        }
+        finally
+        {
+            Files.deleteIfExists(draft);
+        }
+        copies.put(target, new Copy(stamp, startNs + PAUSE_PER_COPY_TIME * (nanoClock.getAsLong() - startNs)));
+    }
+}
