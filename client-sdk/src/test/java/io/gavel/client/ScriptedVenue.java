@@ -273,7 +273,7 @@ public final class ScriptedVenue implements VenueSide
             .clientSeq(clientSeq)
             .participantId(7)
             .connectionId(0)
-            .resultId(resultId)
+            .resultId(RejectReason.NOT_PERMITTED == reason ? 0 : resultId)
             .commandTemplateId(templateId)
             .rejectReason(reason)
             .why("as said " + message.length);

@@ -192,6 +192,8 @@ final class NodeStatus implements AutoCloseable
         figures.startTimes().appendTo(json);
         figures.warmUp().appendTo(json);
         figures.kills().appendTo(json);
+        json.put("closedAfterRestore", figures.restore().isClosed());
+        json.put("restoreAwaitsReview", figures.restore().awaitsReview());
         figures.shards().appendTo(json);
         json.put("emergencyLogon", figures.emergency().isInUse(figures.logClock().timeNs()));
         json.put("staffLogonLoosened", figures.emergency().wasLoosened(figures.logClock().timeNs()));

@@ -8,8 +8,11 @@ import io.gavel.ops.apply.ApplyCommand;
 import io.gavel.ops.apply.ExportCommand;
 import io.gavel.ops.backup.BackupCommand;
 import io.gavel.ops.backup.ConsumerCommand;
+import io.gavel.ops.backup.LostCommand;
+import io.gavel.ops.backup.OpenCommand;
 import io.gavel.ops.backup.PurgeCommand;
 import io.gavel.ops.backup.RebuildNodeCommand;
+import io.gavel.ops.backup.RecoverCommand;
 import io.gavel.ops.backup.RestoreCommand;
 import io.gavel.ops.capacity.CapacityCommand;
 import io.gavel.ops.capacity.PlanCommand;
@@ -161,6 +164,9 @@ import java.util.function.Function;
         PlanCommand.class,
         UpgradeCommand.class,
         RestoreCommand.class,
+        RecoverCommand.class,
+        LostCommand.class,
+        OpenCommand.class,
         RebuildNodeCommand.class,
         ShardCommand.class,
         CourierCommand.class,

@@ -117,14 +117,17 @@ public enum AdminCommand
     ADMIT_STAFF(new AdmitStaffDecoder(), COPIED, Role.MARKET_DATA_READER),
     GRANT_PASS(new GrantPassDecoder(), LOCAL, Role.MARKET_DATA_READER),
 
-    SET_TWO_PERSON_CONTROL(new SetTwoPersonControlDecoder(), COPIED, OPERATOR),
-    DROP_PROPOSAL(new DropProposalDecoder(), LOCAL, OPERATOR, RISK_OFFICER),
-
     SET_LEI(new SetLeiDecoder(), COPIED, OPERATOR),
     SET_REQUIRED_TERMS(new SetRequiredTermsDecoder(), COPIED, OPERATOR),
 
     SET_LEASE(new SetLeaseDecoder(), COPIED, OPERATOR),
-    LIFT_LEASE(new LiftLeaseDecoder(), LOCAL, OPERATOR);
+    LIFT_LEASE(new LiftLeaseDecoder(), LOCAL, OPERATOR),
+
+    SET_TWO_PERSON_CONTROL(new SetTwoPersonControlDecoder(), COPIED, OPERATOR),
+    DROP_PROPOSAL(new DropProposalDecoder(), LOCAL, OPERATOR, RISK_OFFICER),
+
+    OPEN_VENUE(new OpenVenueDecoder(), LOCAL, OPERATOR),
+    END_RESTORE_REVIEW(new EndRestoreReviewDecoder(), LOCAL, OPERATOR);
 
     private static final int NO_FIELD = -1;
     private static final AdminCommand[] BY_TEMPLATE_ID =

@@ -28,6 +28,8 @@ class ComparisonTest
         "NodeNotice", "only a node sends it, about its own disk and heap",
         "SetTwoPersonControl", "each shard has its own proposals: see the sandbox's TwoPersonControlTest",
         "DropProposal", "the same",
+        "OpenVenue", "it needs a restore, which is of one shard alone: see ClosedRestoreTest",
+        "EndRestoreReview", "the same",
         "CommandBatch", "the leader makes it of other commands");
     private static final Map<String, String> NEVER_ACCEPTED = Map.of(
         "ActivateBehaviour", "the venues have the newest behaviour: see ShardUpgradeTest",

@@ -28,7 +28,8 @@ final class SoleCommands
                 REPORT_IDENTITY_CHECK, DISABLE_PARTICIPANT, REVOKE_API_KEY, REMOVE_DESTINATION, DROP_PROPOSAL -> true;
             case ADD_ASSET, ADD_INSTRUMENT, ADD_ACCOUNT, DELIST_INSTRUMENT, SET_TICK_AND_LOT, SET_INSTRUMENT,
                 SET_COLLAR, SET_CALENDAR, SET_DAY_ROLL, SET_PHASE, CLOSE_DAY, SET_LEI, SET_REQUIRED_TERMS -> true;
-            case ACTIVATE_BEHAVIOUR, SET_CAPACITY, HASH_STATE, TAKE_SNAPSHOT, MOVE_ASSET, SET_LEASE, LIFT_LEASE -> true;
+            case ACTIVATE_BEHAVIOUR, SET_CAPACITY, HASH_STATE, TAKE_SNAPSHOT, MOVE_ASSET, SET_LEASE, LIFT_LEASE,
+                END_RESTORE_REVIEW -> true;
             // A risk officer can only set her own.
             case SET_PASSWORD -> Role.OPERATOR != sender.role() ||
                 sender.participantId() == command.decode(new SetPasswordDecoder()).participantId();

@@ -112,6 +112,7 @@ class TwoPersonControlTest
             done(people.get(1).proposals().confirm(shard));
             ShardedVenue.await(venue.operator.shards().settled());
 
+            ShardedVenue.await(venue.operator.shards().connected());
             assertTrue(venue.operator.shard(1).operator().proposals().list().join().isControlOn());
             CloseHelper.closeAll(clients);
         }

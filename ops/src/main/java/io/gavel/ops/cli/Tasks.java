@@ -14,13 +14,13 @@ public final class Tasks
     private static final String GROUPS = """
         Start a venue: demo sandbox plan init up
         Set up the market: apply export asset instrument calendar day-roll collar fees corporate-action
-        Let people in: participant staff account funding limit key credential certificate kit
+        Let people in: participant staff proposal account funding limit key credential certificate kit
         Trade: order why book trades itch fix broker maker
         Run the day: phase halt resume kill release bust correct close-day
         After the trade: report
         Watch: status top doctor capacity hash explain
         Run one process: node gateway client-gateway drop-copy kafka-export console reporter courier
-        Back up and repair: snapshot snapshots backup restore rebuild-node purge consumer
+        Back up and repair: snapshot snapshots backup restore recover lost open rebuild-node purge consumer
         Change the machines: members promote shard
         Look into stored data: verify audit describe diff log
         Upgrade: upgrade activate strict alerts
