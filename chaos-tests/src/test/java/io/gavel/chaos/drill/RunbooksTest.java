@@ -25,7 +25,7 @@ class RunbooksTest
         "DNS is down", "A machine's clock is wrong", "The venue's clock is ahead", "Another server's clock was ahead",
         "Shared memory was deleted", "Messages are given up", "Messages are late", "The notifier's database is away",
         "No gateway watches some price alerts",
-        "A withdrawal is stuck", "The emergency logon was used");
+        "A withdrawal is stuck", "The emergency logon was used", "A safeguard of staff logons was loosened");
     // It breaks nothing, so CapacityOnNodesTest runs its commands in place of a drill.
     private static final String RUN_BY_A_TEST = "A bound is near";
     private static final Path CONSOLE = Path.of("../ops/console/src/main/java/io/gavel/ops/console");
