@@ -96,9 +96,8 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
         // In the order of their urgency.
         final List<Verdict> findings = Stream.of(
             NetworkFindings.idleNodes(sample), members(sample), divergence(sample), NetworkFindings.stalls(sample),
-            leadership(sample), RestoreFindings.of(sample), slowDisks(sample),
-            CapacityFindings.refusals(sample), emergency(sample), deadNodes(sample), CapacityFindings.warnings(sample),
-            loosenedLogons(sample),
+            leadership(sample), slowDisks(sample), CapacityFindings.refusals(sample), RestoreFindings.of(sample),
+            emergency(sample), deadNodes(sample), CapacityFindings.warnings(sample), loosenedLogons(sample),
             FundingFindings.of(sample), ClockFindings.of(sample),
             disks(sample), overrunNodes(sample), lags(sample), retention(sample), followerKeys(sample),
             consumers(sample), gateways(sample), masterKey(sample), groups(sample), errors(sample),
