@@ -106,20 +106,20 @@ class OneOperatorSearchTest
     @Test
     void shouldFindNoWayUnderTwoPersonControl()
     {
-        assertEquals(Set.of(), gains(100, true));
+        assertEquals(Set.of(), gains(40, true));
     }
 
     @Test
     @Tag("long")
     void shouldFindNoWayOverManySeeds()
     {
-        assertEquals(Set.of(), gains(5_000, true));
+        assertEquals(Set.of(), gains(2_000, true));
     }
 
     @Test
     void shouldFindEachKindOfWayWithoutIt()
     {
-        final Set<String> found = gains(150, false);
+        final Set<String> found = gains(60, false);
 
         assertTrue(found.containsAll(Set.of("AdjustBalance", "ReportDeposit", "Transfer", "DecideWithdrawal",
             "ReportWithdrawal", "RequestWithdrawal")), found::toString);

@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The naive model of worth limits: after each input it adds up all of an owner's trades and open orders anew. */
@@ -50,6 +51,7 @@ final class WorthModel
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final Venue venue;
     private boolean isCorrected;
+    private List<Long> checkedDay;
 
     WorthModel(final Venue venue)
     {
@@ -127,12 +129,15 @@ final class WorthModel
                 () -> key + " of " + limit.value + " is exceeded: " + used + " after " + limit.used);
             if ((limit.isJustSet || used > limit.used) && isNear(used, limit.value))
             {
-                assertEquals(today(), limit.warnedDay, () -> "a warning of " + key);
+                // If days have begun since the last check, the use may have risen on an earlier one.
+                assertNotNull(limit.warnedDay, () -> "a warning of " + key);
+                assertTrue(today().equals(limit.warnedDay) || !today().equals(checkedDay), () -> "today's of " + key);
             }
             limit.used = used;
             limit.isJustSet = false;
         });
         isCorrected = false;
+        checkedDay = today();
     }
 
     private BigInteger sum(final Key key, final List<Item> items)

@@ -18,16 +18,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import static io.gavel.sandbox.ShardedVenue.accepted;
 import static io.gavel.sandbox.ShardedVenue.done;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Timeout(60)
 class TwoPersonControlTest
@@ -110,10 +111,12 @@ class TwoPersonControlTest
             final Proposal shard = people.get(0).proposals().list().join().waiting().get(0);
             assertNotEquals(0, people.get(0).proposals().confirm(shard).join().proposalId());
             done(people.get(1).proposals().confirm(shard));
-            ShardedVenue.await(venue.operator.shards().settled());
 
-            ShardedVenue.await(venue.operator.shards().connected());
-            assertTrue(venue.operator.shard(1).operator().proposals().list().join().isControlOn());
+            final GavelOperator ofNewShard = venue.shards.get(1).operator();
+            await().atMost(Duration.ofSeconds(50)).until(() -> ofNewShard.proposals().list().join().isControlOn());
+            // The rest of the filling still goes through.
+            await().atMost(Duration.ofSeconds(50)).until(() -> venue.operator.shards().placement().map().count() == 2);
+            ShardedVenue.await(venue.operator.shards().settled());
             CloseHelper.closeAll(clients);
         }
     }

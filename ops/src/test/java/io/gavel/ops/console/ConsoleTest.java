@@ -163,7 +163,8 @@ class ConsoleTest
     {
         final Set<String> ofRiskOfficers = Set.of(
             "halt", "resume", "halt-market", "resume-market", "kill", "release", "account-status", "limit",
-            "worth-limit", "password", "approve-withdrawal", "decline-withdrawal");
+            "worth-limit", "password", "approve-withdrawal", "decline-withdrawal", "confirm-proposal",
+            "drop-proposal");
         final long before = eventSeq();
         final Visitor stranger = new Visitor(rig.console);
         final List<String> expected = new ArrayList<>();

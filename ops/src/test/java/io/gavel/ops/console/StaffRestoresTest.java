@@ -29,6 +29,7 @@ import static io.gavel.ops.backup.RestoredVenue.PASSWORD;
 import static io.gavel.ops.console.Visitor.json;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What comes back when the venue, or the database of second factors, is restored from an older copy. */
@@ -101,7 +102,13 @@ class StaffRestoresTest
         assertCode("WRONG_LOGON", new Visitor(console).tryLogOn("cleo", PASSWORD));
         json(prove(waiting("dora"), appCode("dora")));
         venue.ok("open --why restore");
-        venue.awaitStatus("The venue is healthy.");
+        // The repeated resets raise their alert. The restore's warnings end.
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() ->
+        {
+            final String status = venue.run("status").out();
+            assertTrue(status.contains("has reset a colleague's password"), status);
+            assertFalse(status.contains("no longer hold") || status.contains("until an operator opens it"), status);
+        });
     }
 
     @Test

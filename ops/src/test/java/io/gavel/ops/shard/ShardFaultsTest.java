@@ -185,7 +185,9 @@ class ShardFaultsTest
             !metrics(courierPort).contains("shard=\"1\""));
 
         second.cluster().stop(0);
-        expect(0, "status", "WARNING: Shard 1 is no part of the venue.");
+        // The restore's own warning is the headline.
+        final Run status = expect(0, "status", "the cluster at " + second.members() + " is empty or does not answer");
+        assertTrue(status.out().startsWith("WARNING: "), status::toString);
     }
 
     private static String metrics(final int port) throws IOException
