@@ -111,6 +111,7 @@ public final class ShardAdapter
             !venue.killSwitches().isKilledByVenue(Scope.PARTICIPANT, sender.participantId());
         final boolean isOperator = isStaff && Role.OPERATOR == role;
         final boolean mayStep = isOperator || isStaff && venue.behaviour().has(Feature.SHARED_LIMITS);
+        final boolean mayCarry = isOperator && mayBeCourier(sender);
 
         return switch (templateId)
         {
@@ -123,13 +124,13 @@ public final class ShardAdapter
             case ShardStepDecoder.TEMPLATE_ID -> mayStep;
             case MergePointDecoder.TEMPLATE_ID, EventsReadDecoder.TEMPLATE_ID -> isOperator || Role.GATEWAY == role;
             case ApplyCopiesDecoder.TEMPLATE_ID, ReceiveFundsDecoder.TEMPLATE_ID, ReceiveDebtsDecoder.TEMPLATE_ID,
-                ReceiveVolumesDecoder.TEMPLATE_ID -> isOperator && mayCarry(sender);
+                ReceiveVolumesDecoder.TEMPLATE_ID -> mayCarry;
             default -> isOperator;
         };
     }
 
     // A shard believes what a courier brings. So under two-person control only a program may be one.
-    private boolean mayCarry(final Participant sender)
+    private boolean mayBeCourier(final Participant sender)
     {
         final StaffLogons staff = venue.participants().staff();
         final boolean isProgram = !staff.isOnePerson(sender) && !staff.isEmergency(sender.participantId());

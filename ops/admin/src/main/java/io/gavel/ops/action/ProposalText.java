@@ -3,6 +3,7 @@ package io.gavel.ops.action;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
+import io.gavel.client.Payment;
 import io.gavel.client.Proposal;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.ops.cli.Participants;
@@ -148,7 +149,8 @@ public final class ProposalText
         {
             if ("paymentId".equals(key))
             {
-                return id + " (" + FundingChanges.outcome(VenueOptions.await(client.funding().payment(id))).text() + ")";
+                final Payment payment = VenueOptions.await(client.funding().payment(id));
+                return id + " (" + FundingChanges.outcome(payment).text() + ")";
             }
             return id + " of " + participant(VenueOptions.await(client.account(id)).participantId());
         }

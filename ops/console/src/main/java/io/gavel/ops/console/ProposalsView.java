@@ -49,7 +49,7 @@ final class ProposalsView implements View
         final ProposalText text = new ProposalText(call.client());
         final List<Integer> away = call.outOfReach();
         final Page.Panel waiting = page.panel("Waiting for a second person").empty("Nothing waits.")
-            .note(away.isEmpty() ? null : "There is no answer from " + ShardCalls.named(away) + ", where more may wait.")
+            .note(away.isEmpty() ? null : "No answer from " + ShardCalls.named(away) + ", where more may wait.")
             .columns("Proposal", "By", "What", "Why", "");
         for (final Proposal each : proposals.waiting())
         {
