@@ -84,7 +84,8 @@ public final class StaffDesk
     /**
      * For a console: notes a PERSON's enrolment. An operator may only set 0, and for somebody else. It ends his passes,
      * unless he had no factor. The report says INVALID_CREDENTIAL where his id is not the expected one.
-     * From behaviour 22 on, somebody who has signed on through the PROVIDER can have one too.
+     * From behaviour 22 on, somebody who has signed on through the PROVIDER can have one too. And an id with the
+     * expected one's lower 32 bits then keeps his passes: that is how a console notes a used recovery code.
      */
     public CompletableFuture<AdminReport> setFactor(final int participantId, final long expectedId, final long factorId)
     {

@@ -173,6 +173,8 @@ public enum Feature
     TWO_PERSON_CONTROL(22),
     /** Somebody who comes from the identity provider can have a second factor at the console. */
     PROVIDER_FACTORS(22),
+    /** A new factor id with the old one's lower half notes a used recovery code, and does not end passes. */
+    RENEWED_FACTOR_IDS(22),
     /** An LEI with the check digits 00, 01 or 99 is refused. */
     STRICT_LEIS(22),
     /** A repeated identity check does not undo a later decision. */

@@ -115,11 +115,19 @@ final class StaffCommands
         if (context.answer(0, reason))
         {
             set(person, rule);
-            if (0 != old.factorId())
+            if (0 != old.factorId() && !hasSameFactors(old, rule))
             {
                 access.passes.endAllOf(id);
             }
         }
+    }
+
+    // When a person has used a recovery code, a console changes only the upper half of his id.
+    private boolean hasSameFactors(final Rule old, final Rule rule)
+    {
+        final boolean keepsLowerHalf = 0 != rule.factorId() && (int)old.factorId() == (int)rule.factorId();
+
+        return keepsLowerHalf && context.venue.behaviour().has(Feature.RENEWED_FACTOR_IDS);
     }
 
     private boolean takesFactors(final Rule rule)

@@ -3,6 +3,9 @@ package io.gavel.factor;
 /** Keeps one row for each person. All instances of a server share it. For any thread. */
 public interface FactorStore
 {
+    /** The bits of an enrolment's id that stay when it is {@link #renewsIdOnRecovery renewed}. */
+    long SAME_FACTORS = 0xFFFF_FFFFL;
+
     /**
      * A person's factors.
      *
@@ -32,6 +35,12 @@ public interface FactorStore
     default boolean renewsIdOnRecovery()
     {
         return false;
+    }
+
+    /** Whether two ids stand for the same factors, and differ at most by recovery codes that were used. */
+    static boolean areOfSameFactors(final long one, final long other)
+    {
+        return one != 0 && other != 0 && (one & SAME_FACTORS) == (other & SAME_FACTORS);
     }
 
     /** The SQL that replaces a row in a table {@code factors}. Its parameters are the key and then the row. */

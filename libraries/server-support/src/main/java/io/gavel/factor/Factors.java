@@ -206,7 +206,7 @@ public final class Factors
             }
             if (store.renewsIdOnRecovery())
             {
-                enrolment = Enrolment.newId();
+                enrolment = Enrolment.newId() & ~FactorStore.SAME_FACTORS | enrolment & FactorStore.SAME_FACTORS;
             }
             return "a recovery code, which leaves " + his.recoveryHashes.size();
         }

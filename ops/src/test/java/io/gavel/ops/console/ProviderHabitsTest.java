@@ -182,6 +182,23 @@ class ProviderHabitsTest
     }
 
     @Test
+    void shouldNotTakeAUsedRecoveryCodeAgainWhenTheDatabaseIsPutBack() throws IOException
+    {
+        startWith("fresh.proof=factor");
+        final Map<String, ?> code =
+            Map.of("code", json(new App().add(signOn(operator("una")))).at("/recoveryCodes/0").asText());
+        final Path database = settings().directory.resolve("factors.db");
+        final byte[] copy = Files.readAllBytes(database);
+
+        final Visitor una = signOn("una");
+        json(una.post("/api/factors/prove", code));
+        venue.logOnBySdk("una", pass(una));
+        Files.write(database, copy);
+
+        assertRefused("FACTORS_ELSEWHERE", una.post("/api/factors/prove", code));
+    }
+
+    @Test
     void shouldNotStartWithoutTheKeyThatFactorsNeed() throws IOException
     {
         final Console.Settings settings = settings("fresh.proof=factor");

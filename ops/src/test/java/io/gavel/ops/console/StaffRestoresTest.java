@@ -139,6 +139,20 @@ class StaffRestoresTest
         json(enrol("dora").get("/api/views/participants"));
     }
 
+    @Test
+    void shouldKeepAPersonsOtherSessionsAndPassesWhenHeUsesARecoveryCode() throws IOException
+    {
+        final Visitor first = enrol("dora");
+        final Path pass =
+            Files.writeString(dir.resolve("pass"), json(first.post("/api/pass", Map.of())).get("pass").asText());
+
+        json(prove(waiting("dora"), codes.get("dora").get(0).asText()));
+
+        venue.ok("staff list --participant dora --password-file " + pass);
+        json(first.post("/api/pass", Map.of()));
+        assertEquals(9, json(first.post("/api/factors/status", Map.of())).get("recoveryCodesLeft").asInt());
+    }
+
     private void startConsole() throws IOException
     {
         final Console.Settings settings = new Console.Settings();

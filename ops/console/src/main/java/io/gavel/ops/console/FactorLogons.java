@@ -1,14 +1,11 @@
 package io.gavel.ops.console;
 
-import io.gavel.client.AdminReport;
 import io.gavel.client.StaffDesk;
 import io.gavel.client.StaffLogon;
 import io.gavel.factor.FactorStore;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.LogonKind;
-import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
-import io.gavel.venue.Epochs;
 
 import java.util.Arrays;
 import java.util.Objects;
@@ -17,13 +14,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Holds staff's second factors against the venue, which knows who needs one, and whose enrolment counts. */
+/** Logs on people who have a password and a second factor. The venue knows who needs one. */
 final class FactorLogons
 {
     private final OwnLogon console;
     private final Sessions sessions;
-    private final FactorTable table;
-    private final AuditTrail audit;
+    private final Enrolments enrolments;
 
     /** Somebody whose password was right, as he was then. The enrolment is 0 where he had no factor. */
     record Claim(String name, Role role, long enrolment, Predicate<StaffLogon> hasSamePassword)
@@ -33,10 +29,9 @@ final class FactorLogons
     FactorLogons(final Console.Settings settings, final OwnLogon console, final Sessions sessions,
         final AuditTrail audit)
     {
-        this.audit = audit;
         this.console = Objects.requireNonNull(console, "second factors need the console's own password");
         this.sessions = sessions;
-        table = new FactorTable(settings);
+        enrolments = new Enrolments(settings, console, sessions, audit);
     }
 
     /** Checks the password of somebody who needs a factor. Empty for all others, whose password the venue checks. */
@@ -45,18 +40,18 @@ final class FactorLogons
         final Optional<StaffLogon> found;
         try
         {
-            found = ask(desk -> desk.find(name));
+            found = enrolments.ask(desk -> desk.find(name));
         }
         catch (final ApiException e)
         {
             // Whatever is wrong with the console's own logon, the emergency logon must go on to the venue.
             return Optional.ofNullable(sessions.known().roleOf(name + KnownPeople.WITH_FACTOR, password))
                 .map(role -> new Claim(
-                name, role, table.enrolmentInUse(name), logon -> logon.hasPassword(password.toCharArray())))
+                name, role, enrolments.inUse(name), logon -> logon.hasPassword(password.toCharArray())))
                 .filter(claim -> claim.enrolment != 0);
         }
-        final Optional<StaffLogon> person =
-            found.filter(logon -> logon.kind() == LogonKind.PERSON).map(logon -> agreed(logon, password));
+        final Optional<StaffLogon> person = found.filter(logon -> logon.kind() == LogonKind.PERSON)
+            .map(logon -> enrolments.agreed(logon, () -> logon.hasPassword(password.toCharArray())));
         return person.filter(StaffLogon::needsPass).map(logon ->
         {
             if (!logon.hasPassword(password.toCharArray()))
@@ -68,104 +63,13 @@ final class FactorLogons
         });
     }
 
-    /**
-     * Mends what a restore of the venue has lost of a person's factors, and gives his logon as it is then. Factors that
-     * were reset are deleted here, so the restored venue names them in vain. Those that it lacks are told to it again.
-     */
-    private StaffLogon agreed(final StaffLogon logon, final String password)
-    {
-        final FactorTable.Taken taken = table.taken(logon.name()).orElse(null);
-        if (taken == null)
-        {
-            return logon;
-        }
-        if (audit.lastFactorReset(logon.participantId()) > taken.eventId())
-        {
-            table.delete(logon.name(), taken.enrolment());
-            return logon;
-        }
-
-        final boolean isLost = taken.enrolment() != logon.factorId() && epochs().isLost(taken.eventId());
-        if (!isLost || !logon.hasPassword(password.toCharArray()))
-        {
-            return logon;
-        }
-        final AdminReport report =
-            ask(desk -> desk.setFactor(logon.participantId(), logon.factorId(), taken.enrolment()));
-        OwnLogon.result(report);
-        onTaken(logon.name(), taken.enrolment(), report);
-        return ask(desk -> desk.find(logon.name())).orElseThrow(Sessions::wrongLogon);
-    }
-
-    private Epochs epochs()
-    {
-        return ConsoleRoutes.refusing(() -> Call.await(console.epochs()));
-    }
-
-    private void onTaken(final String name, final long enrolment, final AdminReport report)
-    {
-        table.noteTaken(name, new FactorTable.Taken(enrolment, epochs().id(report.eventSeq())));
-        table.keepOnly(name, enrolment);
-    }
-
     /** Refuses a claim that no longer holds. While the venue is away, the pass finds that out later. */
     FactorStore storeFor(final Claim claim)
     {
         final Optional<Optional<StaffLogon>> answer = unlessAway(desk -> desk.find(claim.name));
         answer.ifPresent(found -> unchanged(claim, claim.enrolment, found));
-        return new FactorStore()
-        {
-            @Override
-            public Row read(final String owner)
-            {
-                return table.read(owner, claim.enrolment);
-            }
-
-            // The venue then refuses a row that still has the code. While it is away, people must still get in.
-            @Override
-            public boolean renewsIdOnRecovery()
-            {
-                return answer.isPresent();
-            }
-
-            @Override
-            public boolean replace(final String owner, final Row next, final String news)
-            {
-                if (next.enrolment() == claim.enrolment)
-                {
-                    return table.replace(owner, next);
-                }
-                // The old row's version decides a race with another request.
-                if (claim.enrolment != 0 &&
-                    !table.replace(owner, new Row(next.version(), claim.enrolment, read(owner).state())))
-                {
-                    return false;
-                }
-                changeEnrolment(claim, next);
-                return true;
-            }
-        };
-    }
-
-    // The venue may take a command whose answer is lost. So a row is written before it, and deleted only after it.
-    private void changeEnrolment(final Claim claim, final FactorStore.Row next)
-    {
-        final int id = unchanged(claim, claim.enrolment, ask(desk -> desk.find(claim.name))).participantId();
-        if (next.enrolment() != 0)
-        {
-            table.replace(claim.name, next);
-        }
-        final AdminReport report = ask(desk -> desk.setFactor(id, claim.enrolment, next.enrolment()));
-        if (report.isRejected())
-        {
-            table.delete(claim.name, next.enrolment());
-        }
-        ApiException.check(report.rejectReason() != RejectReason.INVALID_ROLE,
-            "the first operator must change the password that the nodes' configuration gave him first");
-        OwnLogon.result(report);
-        onTaken(claim.name, next.enrolment(), report);
-        sessions.onAccessChanged(claim.name, sessions.now().toEpochMilli());
-        sessions.endAllOf(claim.name, null);
+        return enrolments.store(claim.enrolment,
+            () -> unchanged(claim, claim.enrolment, enrolments.ask(desk -> desk.find(claim.name))), answer.isPresent());
     }
 
     boolean isDemanded()
@@ -176,7 +80,8 @@ final class FactorLogons
     /** For somebody who has just shown a factor of this enrolment. */
     Sessions.Session logOn(final Claim claim, final long enrolment)
     {
-        final Pass pass = new Pass(console, () -> unchanged(claim, enrolment, ask(desk -> desk.find(claim.name))));
+        final Pass pass =
+            new Pass(console, () -> unchanged(claim, enrolment, enrolments.ask(desk -> desk.find(claim.name))));
         return sessions.vouch(claim.name, claim.role, pass, new Proof(Proof.FACTOR, sessions.now(), enrolment));
     }
 
@@ -191,16 +96,11 @@ final class FactorLogons
             .orElseThrow(() -> new ApiException(403, "NOT_PERMITTED", "your logon has changed: log on again"));
     }
 
-    private <T> T ask(final Function<StaffDesk, CompletableFuture<T>> question)
-    {
-        return ConsoleRoutes.refusing(() -> Call.await(question.apply(console.desk("second factor"))));
-    }
-
     private <T> Optional<T> unlessAway(final Function<StaffDesk, CompletableFuture<T>> question)
     {
         try
         {
-            return Optional.of(ask(question));
+            return Optional.of(enrolments.ask(question));
         }
         catch (final ApiException e)
         {

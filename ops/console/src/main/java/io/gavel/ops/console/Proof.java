@@ -16,7 +16,7 @@ final class Proof
     private static final Duration FRESH = Duration.ofMinutes(5);
 
     private final String method;
-    private final long enrolment;
+    private volatile long enrolment;
     private volatile Instant time;
     private volatile Instant end = Instant.MAX;
 
@@ -41,6 +41,12 @@ final class Proof
     long enrolment()
     {
         return enrolment;
+    }
+
+    /** The same factors have a new id. */
+    void enrolment(final long id)
+    {
+        enrolment = id;
     }
 
     /** Whether the console has checked more than a password. */

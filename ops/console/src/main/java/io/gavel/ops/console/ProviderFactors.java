@@ -1,8 +1,6 @@
 package io.gavel.ops.console;
 
 import io.gavel.cache.RecentMap;
-import io.gavel.client.AdminReport;
-import io.gavel.client.StaffDesk;
 import io.gavel.client.StaffLogon;
 import io.gavel.factor.FactorSession;
 import io.gavel.factor.FactorStore;
@@ -13,15 +11,12 @@ import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.console.AuditTrail.Outcome;
 import io.gavel.ops.console.Sessions.Session;
 import io.gavel.schema.LogonKind;
-import io.gavel.schema.RejectReason;
 import io.javalin.http.Context;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /**
  * Second factors for the people of a provider that can't show a fresh authentication. A person adds his first one
@@ -35,10 +30,9 @@ final class ProviderFactors
 
     private final Map<String, Waiting> waitingByToken = RecentMap.of(WAITING_MAX);
     private final SingleSignOn signOn;
-    private final OwnLogon own;
     private final Sessions sessions;
     private final AuditTrail audit;
-    private final FactorTable table;
+    private final Enrolments enrolments;
     private final Factors factors;
 
     private record Waiting(Identity identity, String name, Instant since)
@@ -49,11 +43,16 @@ final class ProviderFactors
         final Sessions sessions, final AuditTrail audit)
     {
         this.signOn = signOn;
-        this.own = own;
         this.sessions = sessions;
         this.audit = audit;
-        table = new FactorTable(settings);
+        enrolments = new Enrolments(settings, own, sessions, audit);
         factors = new Factors("Gavel console", settings.factors, settings.clock);
+    }
+
+    /** The logon of somebody who has just signed on, once the venue has the factors that a restore took from it. */
+    StaffLogon agreed(final StaffLogon logon)
+    {
+        return enrolments.agreed(logon, () -> true);
     }
 
     /** The answer to the logon of somebody without a factor. Its token lets him add one, and nothing else. */
@@ -86,7 +85,8 @@ final class ProviderFactors
         final Caller caller = new Caller(console, context);
         try
         {
-            return factors.answer(new Store(caller.logon), caller, context.pathParam("step"), body);
+            final FactorStore store = enrolments.store(caller.logon.factorId(), () -> caller.logon, true);
+            return factors.answer(store, caller, context.pathParam("step"), body);
         }
         catch (final ApiException e)
         {
@@ -101,7 +101,7 @@ final class ProviderFactors
 
     private StaffLogon withEnrolment(final String name, final long enrolment)
     {
-        return ask(desk -> desk.find(name))
+        return enrolments.ask(desk -> desk.find(name))
             .filter(logon -> logon.kind() == LogonKind.PROVIDER && !logon.isUnclaimed() && !logon.isDisabled())
             .filter(logon -> logon.factorId() == enrolment).orElseThrow(ProviderFactors::changed);
     }
@@ -109,56 +109,6 @@ final class ProviderFactors
     private static ApiException changed()
     {
         return Identity.refusal("your logon has changed: log on again");
-    }
-
-    private <T> T ask(final Function<StaffDesk, CompletableFuture<T>> question)
-    {
-        return ConsoleRoutes.refusing(() -> Call.await(question.apply(own.desk("second factor"))));
-    }
-
-    /** The factors of the enrolment that the venue names. */
-    private final class Store implements FactorStore
-    {
-        private final StaffLogon logon;
-
-        Store(final StaffLogon logon)
-        {
-            this.logon = logon;
-        }
-
-        @Override
-        public Row read(final String owner)
-        {
-            return table.read(owner, logon.factorId());
-        }
-
-        @Override
-        public boolean replace(final String owner, final Row next, final String news)
-        {
-            final long old = logon.factorId();
-            if (next.enrolment() == old)
-            {
-                return table.replace(owner, next);
-            }
-            // The old row's version decides a race with another request.
-            if (old != 0 && !table.replace(owner, new Row(next.version(), old, read(owner).state())))
-            {
-                return false;
-            }
-            // The venue may take a command whose answer is lost. So the row is written before it.
-            table.replace(owner, next);
-            final AdminReport report = ask(desk -> desk.setFactor(logon.participantId(), old, next.enrolment()));
-            if (report.isRejected())
-            {
-                table.delete(owner, next.enrolment());
-            }
-            ApiException.check(report.rejectReason() != RejectReason.INVALID_ROLE,
-                "fresh.proof=factor needs behaviour 22: have an operator run ./gavel activate 22");
-            OwnLogon.result(report);
-            table.keepOnly(owner, next.enrolment());
-            sessions.endAllOf(owner, null);
-            return true;
-        }
     }
 
     private final class Caller implements FactorSession

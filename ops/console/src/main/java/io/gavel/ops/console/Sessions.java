@@ -1,5 +1,7 @@
 package io.gavel.ops.console;
 
+import io.gavel.client.StaffLogon;
+import io.gavel.factor.FactorStore;
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.http.HttpSettings;
 import io.gavel.gateway.republish.ApiException;
@@ -233,6 +235,20 @@ final class Sessions implements AutoCloseable
     void endAllOf(final String name, final Session kept)
     {
         sessions.values().stream().filter(each -> each != kept && each.person.name().equals(name)).forEach(this::end);
+    }
+
+    /** Lets the sessions of somebody go on, whose enrolment has just got a new id for a recovery code. */
+    void onRecoveryCodeUsed(final StaffLogon logon)
+    {
+        for (final Session each : sessions.values())
+        {
+            final boolean isHis = each.person.name().equals(logon.name());
+            if (isHis && FactorStore.areOfSameFactors(each.proof.enrolment(), logon.factorId()))
+            {
+                each.proof.enrolment(logon.factorId());
+                each.person.pass().holder(logon);
+            }
+        }
     }
 
     /** Ends what is over, and connects those who logged on while the venue was away. For one thread. */

@@ -56,7 +56,8 @@ final class SingleSignOn
     {
         try
         {
-            return Optional.of(ConsoleRoutes.refusing(() -> admit(identity)));
+            final StaffLogon logon = ConsoleRoutes.refusing(() -> admit(identity));
+            return Optional.of(factors == null ? logon : factors.agreed(logon));
         }
         catch (final ApiException e)
         {
