@@ -18,6 +18,7 @@ import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
+import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.venue.VenueFolder;
 import io.gavel.ops.venue.VenueHosts;
 import picocli.CommandLine.Command;
@@ -96,6 +97,9 @@ public final class RestoreCommand extends GavelCommand
         final String choice = takeNewest(copies);
         final Restore.Terms terms = new Restore.Terms(position, snapshot, closed.decide(output, true));
         final Witnesses witnesses = new Witnesses();
+        folderAround(targets.get(0)).map(own -> folderAround(own).orElse(own))
+            .map(folder -> folder.resolve(VenueFile.CERTIFICATES_NAME)).filter(Files::exists)
+            .ifPresent(witnesses::trust);
         witnesses.ask(gateways.isEmpty() ? gatewaysAround(targets.get(0)) : gateways);
         final RestoreResult result =
             restore(output, targets, progress -> Restore.run(from, targets, terms, progress,

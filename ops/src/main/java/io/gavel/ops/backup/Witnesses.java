@@ -6,6 +6,7 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.NodeStatus;
 
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ public final class Witnesses
     // What each has said, by its name.
     private final Map<String, JsonNode> statuses = new LinkedHashMap<>();
     private int shardId;
+    private Path certificates;
 
     /** Refuses what can't be asked, before anything is done. */
     public static void check(final List<URI> gateways, final Output output)
@@ -30,6 +32,12 @@ public final class Witnesses
                     "--gateway " + gateway + ": expected http://host:port/ or https://host:port/");
             }
         }
+    }
+
+    /** The venue's certificates, for gateways that serve only TLS. Null where they are not known. */
+    public void trust(final Path file)
+    {
+        certificates = file;
     }
 
     /** A negative number says nothing. */
@@ -61,14 +69,14 @@ public final class Witnesses
             .forEachOrdered(answer -> statuses.put(answer.getKey(), answer.getValue()));
     }
 
-    private static JsonNode status(final URI gateway)
+    private JsonNode status(final URI gateway)
     {
         try
         {
-            // The gateways of init serve both on one port, and the JVM does not trust their authority.
+            // The gateways of init serve both on one port, and their authority may not be known here.
             final URI status = gateway.resolve("/v1/status");
             final URI plain = URI.create(status.toString().replaceFirst("^https:", "http:"));
-            final Optional<JsonNode> answer = NodeStatus.json(status);
+            final Optional<JsonNode> answer = NodeStatus.jsonOfGateway(status, certificates);
             return (answer.isPresent() || plain.equals(status) ? answer : NodeStatus.json(plain))
                 .orElseGet(Output::object);
         }

@@ -26,6 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import javax.net.ssl.SSLContext;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -36,7 +37,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 
 import static io.gavel.ops.action.KeyChanges.document;
 import static io.gavel.ops.action.KeyChanges.expireTime;
@@ -187,8 +187,9 @@ public final class KeyCommand extends CommandGroup
             }
             final SSLContext trust = url == null ? venue.trust(output) : null;
             final List<URI> others = url == null ? venue.venue(output).otherGroups() : List.of();
-            return KeyChanges.sealingKey(Stream.concat(Stream.of(gateway), others.stream()).toList(), trust)
-                .orElseThrow(() -> new CommandFailure("no sealing key from " + gateway +
+            final Optional<String> key = url == null && trust == null ? KeyChanges.sealingKey(venue.venue(output)) :
+                KeyChanges.sealingKey(Stream.concat(Stream.of(gateway), others.stream()).toList(), trust);
+            return key.orElseThrow(() -> new CommandFailure("no sealing key from " + gateway +
                 ": see that a client gateway runs there and its certificate is trusted, or give --sealing-key"));
         }
     }

@@ -64,11 +64,12 @@ final class RotateMasterCommand extends OperatorCommand
         }
     }
 
-    private void checkGateway(final URI url) throws InterruptedException
+    private void checkGateway(final URI url) throws IOException, InterruptedException
     {
         output.checkValue("--url", url, url.getHost() != null && url.toString().matches("https?:.*"),
             "https://host:port");
-        final String told = NodeStatus.json(url.resolve("/v1/health")).orElseThrow(() -> new CommandFailure(
+        final String told = NodeStatus.jsonOfGateway(url.resolve("/v1/health"), venue.venue(output).certificates())
+            .orElseThrow(() -> new CommandFailure(
             "no answer from the client gateway at " + url + ": start it first, nothing was changed"))
             .path("newestSealingKey").asText();
         if (!masterKey.sealingKey().equals(told))

@@ -53,6 +53,11 @@ public final class PromoteCommand extends MachinesCommand
         final boolean closes = closed.decide(output, !isConfirmed);
 
         final List<URI> running = gateways.isEmpty() && hosts != null ? hosts.clientGateways() : gateways;
+        if (hosts != null)
+        {
+            first.witnesses.trust(hosts.certificates());
+            shards.values().forEach(shard -> shard.witnesses.trust(hosts.certificates()));
+        }
         // Shard 0 comes last, so that the same command goes on after an interruption.
         for (final Promotion shard : shards.values())
         {

@@ -14,6 +14,7 @@ import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -34,6 +35,7 @@ public final class StatusCommand extends VenueCommand
 
     private URI clientGateway;
     private List<URI> otherGroups;
+    private Path certificates;
 
     @Override
     public Integer call() throws IOException, InterruptedException
@@ -42,6 +44,7 @@ public final class StatusCommand extends VenueCommand
         final VenueWatch watch = new VenueWatch(venue.venue(output));
         clientGateway = venue.venue(output).clientGateway();
         otherGroups = venue.venue(output).otherGroups();
+        certificates = venue.venue(output).certificates();
         if (isWatching)
         {
             screen.show(output, venue.name(output), () -> frame(watch.poll()));
@@ -90,9 +93,9 @@ public final class StatusCommand extends VenueCommand
     }
 
     /** Fills the document, and returns the same as a line. */
-    private static String askClientGateway(final URI url, final ObjectNode document) throws InterruptedException
+    private String askClientGateway(final URI url, final ObjectNode document) throws InterruptedException
     {
-        final Optional<JsonNode> health = NodeStatus.json(url.resolve("/v1/health"));
+        final Optional<JsonNode> health = NodeStatus.jsonOfGateway(url.resolve("/v1/health"), certificates);
         final String state = health.isPresent() ? "READY" : "UNAVAILABLE";
         document.put("url", url.toString()).put("state", state);
         health.ifPresent(told -> told.properties().forEach(field -> document.set(field.getKey(), field.getValue())));

@@ -3,18 +3,21 @@ package io.gavel.ops.action;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.ApiKey;
+import io.gavel.client.transport.Gateways;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.venue.VenueFile;
 import io.gavel.schema.KeyRights;
 import io.gavel.venue.EnumNames;
 import io.gavel.venue.SchemaVersion;
 
+import javax.net.ssl.SSLContext;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
+import java.util.stream.Stream;
 
 /** Gives participants API keys. The caller makes a key and shows its secret, so no outcome has one. */
 public final class KeyChanges
@@ -64,6 +67,17 @@ public final class KeyChanges
             }
         }
         return Optional.empty();
+    }
+
+    /** The same from the client gateways of a venue's file, with or without TLS. */
+    public static Optional<String> sealingKey(final VenueFile venue) throws InterruptedException
+    {
+        final List<URI> gateways =
+            Stream.concat(Stream.ofNullable(venue.clientGateway()), venue.otherGroups().stream()).toList();
+        final Optional<String> byTls = venue.certificates() == null ? Optional.empty() :
+            sealingKey(gateways, Gateways.trusting(venue.certificates()));
+
+        return byTls.isPresent() ? byTls : sealingKey(gateways, null);
     }
 
     public static ObjectNode document(final ApiKey key)

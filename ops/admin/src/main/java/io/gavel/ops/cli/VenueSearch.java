@@ -141,8 +141,8 @@ final class VenueSearch
         }
         return check(gateway == null ? read :
             new VenueFile(read.members(), gateway, read.clientGateway(), read.passwords(), read.defaultParticipant(),
-            read.fixDirectory(), read.reports(), read.otherGroups(), read.shardReports(), read.shards()),
-            name, output);
+            read.fixDirectory(), read.reports(), read.otherGroups(), read.shardReports(), read.shards(),
+            read.certificates()), name, output);
     }
 
     private VenueFile check(final VenueFile file, final String name, final Output output)

@@ -17,6 +17,12 @@ import javax.net.ssl.SSLContext;
  */
 public record HttpAnswer(int status, String body)
 {
+    /** The same address with {@code http} or {@code https}. */
+    public static URI withScheme(final String scheme, final URI uri)
+    {
+        return URI.create(scheme + ":" + uri.getRawSchemeSpecificPart());
+    }
+
     /**
      * Asks a server.
      *

@@ -1,17 +1,21 @@
 package io.gavel.ops.venue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.transport.Gateways;
 import io.gavel.cluster.NodeState;
 import io.gavel.ops.cli.Output;
 import io.gavel.venue.Members;
 
+import javax.net.ssl.SSLContext;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import javax.net.ssl.SSLContext;
 
 /**
  * What a node tells about itself.
@@ -43,15 +47,44 @@ public record NodeStatus(JsonNode document)
     {
         try
         {
-            final HttpAnswer response = HttpAnswer.get(uri, TIMEOUT, trust);
-            return response.status() == 200 ?
-                Optional.of(Output.JSON.readTree(response.body())) : Optional.empty();
+            return document(HttpAnswer.get(uri, TIMEOUT, trust));
         }
         catch (final IOException e)
         {
             // No answer is an answer here: the caller shows the node as unreachable.
             return Optional.empty();
         }
+    }
+
+    /**
+     * The same from a client gateway. Its address says http, also after its operator has left it only TLS.
+     *
+     * @param certificates the venue's, or null.
+     */
+    public static Optional<JsonNode> jsonOfGateway(final URI uri, final Path certificates) throws InterruptedException
+    {
+        final boolean isPlain = "http".equals(uri.getScheme());
+        try
+        {
+            if (isPlain || certificates == null)
+            {
+                return document(HttpAnswer.get(uri, TIMEOUT));
+            }
+        }
+        catch (final IOException e)
+        {
+            // A port with TLS alone takes the connection, and then ends it.
+            if (certificates == null || e instanceof ConnectException || e instanceof SocketTimeoutException)
+            {
+                return Optional.empty();
+            }
+        }
+        return json(HttpAnswer.withScheme("https", uri), Gateways.trusting(certificates));
+    }
+
+    private static Optional<JsonNode> document(final HttpAnswer answer) throws IOException
+    {
+        return answer.status() == 200 ? Optional.of(Output.JSON.readTree(answer.body())) : Optional.empty();
     }
 
     /** LEADER, FOLLOWER or what else the node is: the role's name. */

@@ -2,6 +2,7 @@ package io.gavel.ops.venue;
 
 import io.gavel.format.UnknownFormatException;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.cli.VenueOptions;
 import io.gavel.settings.Settings;
 import io.gavel.text.TextFile;
 import io.gavel.venue.Members;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -37,11 +39,12 @@ import java.util.stream.Stream;
  * @param otherGroups        addresses of the client gateways of further groups, one of each.
  * @param shardReports       the same as {@code reports} for each shard from 1 on, by its id.
  * @param shards             the shards from 1 on, by their ids. Shard 0 has the map: these serve while it is down.
+ * @param certificates       by which the venue's client gateways are trusted, or null. It is not written.
  */
 public record VenueFile(
     String members, URI gateway, URI clientGateway, Map<String, String> passwords, String defaultParticipant,
     Path fixDirectory, String reports, List<URI> otherGroups, Map<Integer, String> shardReports,
-    Map<Integer, Shard> shards)
+    Map<Integer, Shard> shards, Path certificates)
 {
     /** The members of a further shard, and its market data gateway or null. */
     public record Shard(String members, URI gateway)
@@ -54,7 +57,11 @@ public record VenueFile(
     /** The file's name in a venue's directory and in a project's {@code .gavel}. */
     public static final String NAME = "venue.properties";
 
+    /** What {@code init} calls the certificates beside the file. */
+    public static final String CERTIFICATES_NAME = "certificates.pem";
+
     private static final int VERSION = 1;
+    private static final String TRUST = VenueOptions.TRUST;
     private static final String FORMAT_VERSION = "gavel.format.version";
     private static final String MEMBERS = "gavel.members";
     private static final String GATEWAY = "gavel.gateway.url";
@@ -81,6 +88,17 @@ public record VenueFile(
         shards = Map.copyOf(shards);
     }
 
+    /** Without certificates. */
+    @SuppressWarnings("checkstyle:ParameterNumber")
+    public VenueFile(
+        final String members, final URI gateway, final URI clientGateway, final Map<String, String> passwords,
+        final String defaultParticipant, final Path fixDirectory, final String reports, final List<URI> otherGroups,
+        final Map<Integer, String> shardReports, final Map<Integer, Shard> shards)
+    {
+        this(members, gateway, clientGateway, passwords, defaultParticipant, fixDirectory, reports, otherGroups,
+            shardReports, shards, null);
+    }
+
     /** Without the reporters of further shards. */
     public VenueFile(
         final String members, final URI gateway, final URI clientGateway, final Map<String, String> passwords,
@@ -94,14 +112,14 @@ public record VenueFile(
     public VenueFile withShardReports(final Map<Integer, String> places)
     {
         return new VenueFile(members, gateway, clientGateway, passwords, defaultParticipant, fixDirectory, reports,
-            otherGroups, places, shards);
+            otherGroups, places, shards, certificates);
     }
 
     /** The same with the shards from 1 on, as {@code gavel.members.ID} and {@code gavel.gateway.url.ID}. */
     public VenueFile withShards(final Map<Integer, Shard> further)
     {
         return new VenueFile(members, gateway, clientGateway, passwords, defaultParticipant, fixDirectory, reports,
-            otherGroups, shardReports, further);
+            otherGroups, shardReports, further, certificates);
     }
 
     /** The file of one of the venue's clusters by itself. The gateway may be null. */
@@ -201,7 +219,16 @@ public record VenueFile(
             file.toAbsolutePath().resolveSibling(stripped(properties, FIX_DIRECTORY)),
             place(file, stripped(properties, REPORTS)),
             Stream.of(properties.getProperty(OTHER_GROUPS, "").split("[,\\s]+")).filter(text -> !text.isEmpty())
-                .map(text -> uri(OTHER_GROUPS, text)).toList(), shardReports, shards(properties));
+                .map(text -> uri(OTHER_GROUPS, text)).toList(), shardReports, shards(properties),
+            certificates(file, properties));
+    }
+
+    private static Path certificates(final Path file, final Properties properties)
+    {
+        final Path named =
+            file.resolveSibling(Objects.requireNonNullElse(stripped(properties, TRUST), CERTIFICATES_NAME));
+
+        return Files.exists(named) ? named : null;
     }
 
     private static Map<Integer, Shard> shards(final Properties properties)

@@ -5,6 +5,7 @@ import io.gavel.ops.venue.NodeStatus;
 import io.gavel.process.Threads;
 
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -22,7 +23,14 @@ final class Question
     /** Asks at once, unless the server is null. */
     Question(final URI server, final String path)
     {
-        answer = begin(() -> server == null ? Optional.empty() : NodeStatus.json(server.resolve(path)));
+        this(server, path, null);
+    }
+
+    /** The same for a client gateway, with the venue's certificates or null. */
+    Question(final URI server, final String path, final Path certificates)
+    {
+        answer = begin(() ->
+            server == null ? Optional.empty() : NodeStatus.jsonOfGateway(server.resolve(path), certificates));
     }
 
     static <T> FutureTask<T> begin(final Callable<T> asking)

@@ -100,7 +100,8 @@ public final class VenueWatch
     public Sample pollCluster() throws InterruptedException
     {
         final List<Health> asked = Stream.concat(Stream.ofNullable(venue.clientGateway()), venue.otherGroups().stream())
-            .map(url -> new Health(new Question(url, "/v1/health"), new Question(url, "/v1/time"))).toList();
+            .map(url -> new Health(new Question(url, "/v1/health", venue.certificates()),
+            new Question(url, "/v1/time", venue.certificates()))).toList();
         final long timeMs = startMs + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
         final VenueStatus status = VenueStatus.ask(members, venue.gateway());
         final List<Optional<JsonNode>> answers = new ArrayList<>();

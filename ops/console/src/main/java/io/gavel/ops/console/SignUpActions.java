@@ -14,9 +14,7 @@ import io.gavel.schema.Role;
 import io.gavel.trading.keys.FirstKey;
 import io.gavel.trading.keys.NewKey;
 
-import java.net.URI;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Adds traders, custodians and API keys. Each action is one command of the venue.
@@ -93,11 +91,9 @@ record SignUpActions(VenueFile venue, String sealingKey)
 
     private String askSealingKey() throws InterruptedException
     {
-        final List<URI> gateways =
-            Stream.concat(Stream.ofNullable(venue.clientGateway()), venue.otherGroups().stream()).toList();
-        final String fault = gateways.isEmpty() ?
-            "the venue's file names none by gavel.client.gateway.url" : "none answers at " + gateways.get(0);
-        return KeyChanges.sealingKey(gateways, null).orElseThrow(() -> new CommandFailure(
+        final String fault = venue.clientGateway() == null ?
+            "the venue's file names none by gavel.client.gateway.url" : "none answers at " + venue.clientGateway();
+        return KeyChanges.sealingKey(venue).orElseThrow(() -> new CommandFailure(
             "a new key needs a client gateway, and " + fault + ". Mend that, or give the console --sealing-key"));
     }
 }

@@ -34,7 +34,7 @@ public record VenueFolder(Path path)
     static final String PROCESSES = "processes.yaml";
     static final String MARKET = "market.yaml";
     static final String SHARDS = "shards";
-    static final String CERTIFICATES = "certificates.pem";
+    static final String CERTIFICATES = VenueFile.CERTIFICATES_NAME;
 
     /** This folder and those in it, as far as they are a machine's. */
     List<VenueFolder> machines() throws IOException

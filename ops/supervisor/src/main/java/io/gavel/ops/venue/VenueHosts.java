@@ -117,6 +117,14 @@ public final class VenueHosts
         return urls;
     }
 
+    /** Those by which the hosts' gateways are trusted; null for a folder without any. */
+    public Path certificates()
+    {
+        final Path file = directory.resolve(VenueFolder.CERTIFICATES);
+
+        return Files.exists(file) ? file : null;
+    }
+
     /** By what nodes reach a host: its name, or its address in the tunnels. */
     public String addressOf(final String host)
     {
