@@ -1,8 +1,12 @@
 package io.gavel.ops.venue;
 
+import io.gavel.format.DiskPace;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.ops.Run;
+import io.gavel.ops.seal.SealKeys;
+import io.gavel.ops.seal.SealedFile;
+import io.gavel.syncs.UnsyncedBytes;
 import io.gavel.venue.Members;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -10,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.PublicKey;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -54,6 +59,20 @@ class FolderBackupTest
         assertEquals(List.of("KEPT.json"), List.of(dir.resolve("new/data/fix/sessions").toFile().list()));
         assertEquals(8, read(dir.resolve("new/shards/1/data/reporter/ledger.db")));
         assertTrue(run(recover).err().contains("is not blank"));
+    }
+
+    @Test
+    void shouldGiveTheDiskALargeFileInSteps() throws IOException
+    {
+        final PublicKey key =
+            SealKeys.readPublic(Files.writeString(dir.resolve("pub"), SealKeys.create(dir.resolve("key"))));
+        final Path ledger = Files.write(dir.resolve("ledger"), new byte[4 * DiskPace.STEP_BYTES]);
+        try (UnsyncedBytes unsynced = new UnsyncedBytes())
+        {
+            SealedFile.write(dir.resolve("sealed"), key, dir, List.of(ledger));
+
+            assertEquals(DiskPace.STEP_BYTES, unsynced.atFirstSyncOf(dir.resolve("sealed")));
+        }
     }
 
     @Test

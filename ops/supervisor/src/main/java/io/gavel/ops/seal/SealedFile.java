@@ -1,5 +1,7 @@
 package io.gavel.ops.seal;
 
+import io.gavel.format.DiskPace;
+import io.gavel.format.SteadyOutput;
 import io.gavel.format.SyncedFiles;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Secrets;
@@ -62,7 +64,8 @@ public final class SealedFile
     public static void write(final Path sealed, final PublicKey owner, final Path dir, final List<Path> files)
         throws IOException
     {
-        try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(sealed))))
+        try (DataOutputStream out =
+            new DataOutputStream(new BufferedOutputStream(new SteadyOutput(sealed, new DiskPace()))))
         {
             final KeyGenerator keys = KeyGenerator.getInstance("AES");
             keys.init(AES_BITS);
