@@ -158,6 +158,8 @@ tests:
       - {series: 'gavel_backup_stalled_seconds{instance="b"}', values: 1+0x5}
       - {series: 'gavel_backup_failed_copies{instance="a"}', values: 0 0 1 1 1}
       - {series: 'gavel_backup_failed_copies{instance="b"}', values: 1 0 0 0 0}
+      - {series: 'gavel_backup_unsealed{instance="a"}', values: 1+0x5}
+      - {series: 'gavel_backup_unsealed{instance="b"}', values: 0 0 0 1 0}
       - {series: 'gavel_standby_lag_seconds{venue="a"}', values: 0+60x5}
       - {series: 'gavel_standby_lag_seconds{venue="b"}', values: 1+0x5}
     promql_expr_test:
@@ -167,6 +169,7 @@ tests:
           - {labels: '{alertname="GavelNetworkStalled", instance="a"}', value: 1}
           - {labels: '{alertname="GavelBackupStalled", instance="a"}', value: 1}
           - {labels: '{alertname="GavelBackupFailed", instance="a"}', value: 1}
+          - {labels: '{alertname="GavelBackupUnsealed", instance="a"}', value: 1}
           - {labels: '{alertname="GavelStandbyLagging", venue="a"}', value: 1}
   - name: the clock of machine a is eight hours ahead, and so is the venue's time
     interval: 1m

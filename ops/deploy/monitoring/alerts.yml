@@ -257,6 +257,14 @@ groups:
           summary: Backup {{ $labels.instance }} no longer copies every shard.
           action: Read its log, which names the shard and the reason.
 
+      - alert: GavelBackupUnsealed
+        expr: gavel_backup_unsealed > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: Backup {{ $labels.instance }} cannot copy all that a new machine would need.
+          action: Read its log, which gives the reason behind NOT SEALED.
+
       - alert: GavelNetworkStalled
         expr: gavel_network_stalled_hosts > 0
         for: 30s

@@ -4,6 +4,8 @@ global:
   scrape_interval: 5s
   evaluation_interval: 5s
 rule_files: [alerts.yml]
+# The Alertmanager of alertmanager.yml, which sends the alerts to people.
+alerting: {alertmanagers: [{static_configs: [{targets: ["localhost:9093"]}]}]}
 scrape_configs:
   - job_name: gavel
     static_configs:

@@ -6,6 +6,7 @@ import io.gavel.cluster.config.NodeContext;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.ConsumerOption;
 import io.gavel.ops.cli.Errors;
+import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.ServerCommand;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.ShardOption;
@@ -37,6 +38,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Follows a venue in the foreground, until it is asked to end. */
 @Command(name = "backup", description = "Copy a venue's log, snapshots and events, and follow them.",
@@ -47,6 +49,9 @@ import java.util.stream.Collectors;
         "Of a venue with shards it copies each further one into DIR/shardID, and adds the ID to --port." })
 public final class BackupCommand extends ServerCommand
 {
+    /** The file in the directory of each copy that has its newest report. */
+    public static final String REPORT = BackupReport.FILE;
+
     private static final int PORT_MAX = 65_535;
     private static final int PORT_MIN = 1_024;
     private static final Duration RETRY = Duration.ofSeconds(30);
@@ -129,8 +134,8 @@ public final class BackupCommand extends ServerCommand
             metrics.addStatus(() -> document().toString());
             metrics.serveDuring(
                 "backup", new BackupMonitor(dir, () -> copies.values().stream().map(copy -> copy.report).toList(),
-                () -> copies.values().stream().mapToLong(copy -> copy.refusedFrames()).sum()), output,
-                this::follow);
+                () -> copies.values().stream().mapToLong(copy -> copy.refusedFrames()).sum(),
+                () -> sealingProblems().size()), output, this::follow);
             if (!failed().isEmpty())
             {
                 throw new CommandFailure("the copy of " + ShardCalls.named(failed()) + " has failed");
@@ -143,6 +148,13 @@ public final class BackupCommand extends ServerCommand
     static Path dirOf(final Path dir, final int shardId)
     {
         return shardId == 0 ? dir : dir.resolve("shard" + shardId);
+    }
+
+    /** The copies in a backup's directory, by their shards' ids. */
+    public static List<Path> copiesIn(final Path dir)
+    {
+        return IntStream.range(0, ShardMap.SHARDS_MAX).mapToObj(id -> dirOf(dir, id)).takeWhile(Files::isDirectory)
+            .toList();
     }
 
     private void begin(final int shardId, final Members members) throws IOException
@@ -158,7 +170,7 @@ public final class BackupCommand extends ServerCommand
             .consumer(ConsumerPlace.nameOf(consumer.name(), "backup", own))
             .out(new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8));
         CloseHelper.close(copies.get(shardId));
-        copies.put(shardId, new ClusterCopy(context, members, own, output));
+        copies.put(shardId, new ClusterCopy(context, members, own, output, this::sealingDocument));
     }
 
     private List<Integer> failed()
@@ -206,11 +218,22 @@ public final class BackupCommand extends ServerCommand
         final ObjectNode document = copies.get(0).report.document();
         copies.tailMap(1).forEach((id, copy) ->
             document.withArrayProperty("shards").add(copy.report.document().put("shardId", id)));
+        return document.setAll(sealingDocument());
+    }
+
+    private ObjectNode sealingDocument()
+    {
+        final ObjectNode document = Output.object();
         if (sealing != null)
         {
-            sealing.problems().forEach(document.putArray("sealingProblems")::add);
+            sealingProblems().forEach(document.putArray("sealingProblems")::add);
         }
         return document;
+    }
+
+    private List<String> sealingProblems()
+    {
+        return sealing == null ? List.of() : sealing.problems();
     }
 
     private void follow() throws IOException, InterruptedException
@@ -244,7 +267,7 @@ public final class BackupCommand extends ServerCommand
 
     private String unsealed()
     {
-        final List<String> problems = sealing == null ? List.of() : sealing.problems();
+        final List<String> problems = sealingProblems();
 
         return problems.isEmpty() ? "" : "; NOT SEALED: " + problems.get(0);
     }

@@ -12,7 +12,8 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /** A backup's health and metrics, as of its newest reports. Of several shards, the one that is worst off counts. */
-record BackupMonitor(Path dir, Supplier<List<BackupReport>> newest, LongSupplier refusedFrames) implements Monitored
+record BackupMonitor(Path dir, Supplier<List<BackupReport>> newest, LongSupplier refusedFrames,
+    LongSupplier sealingProblems) implements Monitored
 {
     /** It follows a node of each shard. */
     @Override
@@ -35,6 +36,8 @@ record BackupMonitor(Path dir, Supplier<List<BackupReport>> newest, LongSupplier
             () -> over(report -> report.backup().snapshotPositions().size()).getMin());
         meters.gauge("gavel_backup_copies_set_aside", "Copies of histories that the venue has given up.",
             () -> over(report -> report.backup().setAside().size()).getSum());
+        meters.gauge("gavel_backup_unsealed", "Parts of the machine's folder that the last round could not copy.",
+            sealingProblems::getAsLong);
         meters.counter("gavel_frames_refused_total", "Frames that were forged, replayed or malformed.",
             refusedFrames::getAsLong);
         meters.disk(NodeFiles.diskOf(dir.toFile()));

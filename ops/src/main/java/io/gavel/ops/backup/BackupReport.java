@@ -6,8 +6,8 @@ import io.gavel.cluster.backup.BackupStatus;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.watch.VenueStatus;
+
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -141,11 +141,11 @@ record BackupReport(BackupStatus backup, long commitPosition, long eventPosition
         return count < 0 ? UNKNOWN : count + " bytes";
     }
 
-    /** Writes the file in one step. */
-    void write(final Path dir) throws IOException
+    /** Writes the file in one step, with further fields. */
+    void write(final Path dir, final ObjectNode more) throws IOException
     {
         final Path written = dir.resolve(FILE + ".tmp");
-        Files.write(written, Output.JSON.writeValueAsString(document()).getBytes(StandardCharsets.UTF_8));
+        Files.write(written, Output.JSON.writeValueAsBytes(document().setAll(more)));
         Files.move(written, dir.resolve(FILE), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 }

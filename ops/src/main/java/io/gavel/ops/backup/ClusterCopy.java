@@ -1,5 +1,6 @@
 package io.gavel.ops.backup;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.cluster.backup.Backup;
 import io.gavel.cluster.backup.BackupContext;
 import io.gavel.cluster.backup.BackupStatus;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The backup of one cluster, with its newest report. If it can't go on, it ends and keeps the reason. */
 final class ClusterCopy implements AutoCloseable
@@ -25,6 +27,8 @@ final class ClusterCopy implements AutoCloseable
     final Members members;
     volatile BackupReport report = BackupReport.first(NOT_STARTED, Instant.now());
     private final Output output;
+    // What its report says of the machine's sealed files.
+    private final Supplier<ObjectNode> sealing;
     // Null if it could not start.
     private Backup backup;
     private String toldProblem = "";
@@ -34,8 +38,10 @@ final class ClusterCopy implements AutoCloseable
     // A signal closes it while it is looked at. That is no failure to store.
     private volatile boolean isClosed;
 
-    ClusterCopy(final BackupContext context, final Members members, final Path dir, final Output output)
+    ClusterCopy(final BackupContext context, final Members members, final Path dir, final Output output,
+        final Supplier<ObjectNode> sealing)
     {
+        this.sealing = sealing;
         this.output = output;
         this.dir = dir;
         this.members = members;
@@ -83,7 +89,7 @@ final class ClusterCopy implements AutoCloseable
         report.backup().setAside().stream().filter(copy -> !setAsideBefore.contains(copy)).forEach(copy ->
             output.progress("gavel backup: the venue has gone back, so a new copy begins. The old one has what " +
             "the venue has lost, and is now " + copy));
-        report.write(dir);
+        report.write(dir, sealing.get());
         tellOfRetention(areLimitsGiven);
         if (status.unreachable().isEmpty() && BackupReport.isOverrun(report.backup(), status.answers()))
         {
@@ -110,7 +116,7 @@ final class ClusterCopy implements AutoCloseable
         // The directory of a copy that could not start may be another process's.
         if (backup != null)
         {
-            CloseHelper.closeAll(cause::addSuppressed, () -> report.write(dir), backup);
+            CloseHelper.closeAll(cause::addSuppressed, () -> report.write(dir, sealing.get()), backup);
         }
     }
 

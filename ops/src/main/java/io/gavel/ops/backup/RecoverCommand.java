@@ -3,19 +3,29 @@ package io.gavel.ops.backup;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.cluster.backup.Restore;
 import io.gavel.cluster.backup.RestoreResult;
+import io.gavel.cluster.storage.NodeInUseException;
+import io.gavel.format.Directories;
+import io.gavel.format.SyncedFiles;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Progress;
 import io.gavel.ops.venue.FolderRecovery;
 import io.gavel.ops.venue.VenueFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Makes a lost machine's folder from its backup. */
 @Command(name = "recover", description = "Make a lost machine's folder from the backup of init --backup, and its key.",
@@ -23,6 +33,8 @@ import java.util.TreeMap;
         "that ./gavel members has written gets only the old host's ledger, console and FIX sessions."})
 public final class RecoverCommand extends GavelCommand
 {
+    private static final String REHEARSAL_NOTE = "last-rehearsal";
+
     @Option(names = "--from", required = true, paramLabel = "DIR",
         description = "The lost machine's backup, which may not be running.")
     private Path from;
@@ -40,6 +52,10 @@ public final class RecoverCommand extends GavelCommand
     @Option(names = "--operator", description = "Make the operator's folder of a venue of several hosts instead.")
     private boolean isOperators;
 
+    @Option(names = "--rehearse", description = "Only try it: open the sealed files and restore a node in --to, " +
+        "delete both again, and note the success in the backup for ./gavel doctor --go-live.")
+    private boolean isRehearsal;
+
     private final Map<Integer, RestoreResult> restored = new TreeMap<>();
 
     @Override
@@ -49,6 +65,10 @@ public final class RecoverCommand extends GavelCommand
         restored.clear();
         final FolderRecovery recovery = new FolderRecovery(from, key);
         final VenueFolder folder = new VenueFolder(to.toAbsolutePath().normalize());
+        if (isRehearsal)
+        {
+            return rehearse(recovery, folder.path());
+        }
         final String next;
         if (isOperators)
         {
@@ -74,6 +94,64 @@ public final class RecoverCommand extends GavelCommand
         output.print(document, "recovered " + to +
             (recovery.stores().isEmpty() ? "" : " with " + String.join(", ", recovery.stores())) + "\n" + next);
         return 0;
+    }
+
+    /** When {@code --rehearse} last succeeded with a backup. */
+    public static Optional<Instant> lastRehearsal(final Path backup) throws IOException
+    {
+        final Path note = backup.resolve(REHEARSAL_NOTE);
+
+        return Files.exists(note) ? Optional.of(Instant.parse(Files.readString(note).strip())) : Optional.empty();
+    }
+
+    private int rehearse(final FolderRecovery recovery, final Path scratch) throws IOException
+    {
+        output.refuseIf(leavesNodes || isOperators, "--rehearse tries all: leave out --no-nodes and --operator");
+        output.refuseIf(Files.exists(scratch), "--to " + to + " is there already: a rehearsal needs a new folder, " +
+            "which it deletes again");
+        output.refuseIf(Directories.real(scratch).startsWith(Directories.real(from)),
+            "--to " + to + " lies in the backup, which would then hold open secrets: name another folder");
+        try
+        {
+            recovery.makeFolder(scratch, directories -> {});
+            final List<Path> copies = BackupCommand.copiesIn(from);
+            for (final Path copy : copies)
+            {
+                final Path node = scratch.resolve("data/rehearsed" + restored.size());
+                restored.put(restored.size(),
+                    RestoreCommand.restore(output, List.of(node), progress -> rehearseNode(copy, node, progress)));
+            }
+        }
+        finally
+        {
+            Directories.delete(scratch);
+        }
+        SyncedFiles.replace(from.resolve(REHEARSAL_NOTE),
+            (Instant.now().truncatedTo(ChronoUnit.SECONDS) + "\n").getBytes(StandardCharsets.UTF_8));
+
+        final RestoreResult first = restored.get(0);
+        final ObjectNode document = Output.object().put("rehearsed", true).put("eventSeq", first.eventSeq())
+            .put("businessHash", first.businessHash());
+        recovery.stores().forEach(document.putArray("stores")::add);
+        output.print(document, "the rehearsal has succeeded: the key opens " +
+            String.join(", ", Stream.concat(Stream.of("the folder"), recovery.stores().stream()).toList()) +
+            ", and the log restores up to event " + first.eventSeq() + "\nif you have paused the backup, let it go on");
+        return 0;
+    }
+
+    // It begins no epoch, so the backup's count of real restores stays as it is.
+    private static RestoreResult rehearseNode(final Path copy, final Path node, final Progress progress)
+        throws IOException
+    {
+        try
+        {
+            return Restore.rebuild(copy, node, progress);
+        }
+        catch (final NodeInUseException e)
+        {
+            throw new CommandFailure("the backup still runs. Pause it by touch data/backup.down in its machine's " +
+                "folder, wait a few seconds, and try again", e);
+        }
     }
 
     private void restoreNodes(final Map<Integer, List<Path>> directories) throws IOException

@@ -79,6 +79,7 @@ public final class Examples
         restore --from /var/backups/gavel --to node0,node1,node2 --closed
         restore --from backup --also survivor --to node0,node1,node2 --gateway http://host1:8091/
         recover --from /mnt/backup --key backup.key --to venue
+        recover --rehearse --from /mnt/backup --key backup.key --to scratch
         lost --from /var/backups/gavel,/var/lib/gavel/console
         lost --repeat --except 2 --why "restore of 3 March"
         open --why "the lost restrictions are repeated"
@@ -256,6 +257,7 @@ public final class Examples
         context remove test
         doctor
         doctor --config node0.properties
+        doctor --go-live --venue venue --prometheus http://monitor:9090
         status --watch
         top
         top --context prod --every 5s

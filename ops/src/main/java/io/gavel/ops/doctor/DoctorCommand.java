@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
 public final class DoctorCommand extends VenueCommand
 {
     private static final long DEMO_DISK_BYTES = 256L << 20;
+    private static final int MEND_COLUMN = 26;
 
     @Option(names = "--config", paramLabel = "FILE",
         description = "A node's configuration: its settings, ports, disk, buffers and CPUs are checked too.")
@@ -37,8 +39,42 @@ public final class DoctorCommand extends VenueCommand
     @Option(names = "--strict", description = "Fail for a WARNING, too.")
     private boolean isStrict;
 
+    @Option(names = "--go-live", description = "Check instead what a running venue needs before it takes real money. " +
+        "What can't be seen fails too. Give --venue the folder that init wrote.")
+    private boolean isGoingLive;
+
+    @Option(names = "--prometheus", paramLabel = "URL",
+        description = "With --go-live: the Prometheus that watches the venue, such as http://monitor:9090.")
+    private URI prometheus;
+
     @Override
     public Integer call() throws IOException, InterruptedException
+    {
+        output.refuseIf(prometheus != null && !isGoingLive, "--prometheus belongs to --go-live");
+
+        return isGoingLive ? checkGoingLive() : checkMachine();
+    }
+
+    private int checkGoingLive() throws IOException, InterruptedException
+    {
+        output.refuseIf(config != null || !ports.isEmpty(),
+            "--config and --port check a machine, and --go-live a venue: run one after the other");
+        if (prometheus != null)
+        {
+            output.checkValue("--prometheus", prometheus,
+                prometheus.getHost() != null && prometheus.toString().matches("https?://.*"), "http://host:port");
+        }
+        final List<Finding> findings = new GoLive(venue, output, prometheus).findings();
+        final long open = findings.size() - count(findings, Finding.Level.OK);
+
+        output.print(document(findings).put("ready", open == 0), text(findings) + (open == 0 ?
+            "ready to go live: all " + findings.size() + " checks have passed" :
+            "not ready: " + open + " of " + findings.size() + " checks have not passed. Give the commands above the " +
+            "same --venue as this one, and run this again"));
+        return open == 0 ? 0 : Errors.FAILED;
+    }
+
+    private int checkMachine() throws IOException, InterruptedException
     {
         ports.forEach(port -> output.checkRange("--port", port, 1, 65_535));
         if (config != null)
@@ -57,15 +93,25 @@ public final class DoctorCommand extends VenueCommand
         // The worst comes last, next to the prompt.
         findings.sort(Comparator.comparing(Finding::level));
 
-        final long problems = findings.stream().filter(finding -> finding.level() == Finding.Level.PROBLEM).count();
-        final long warnings = findings.stream().filter(finding -> finding.level() == Finding.Level.WARNING).count();
-        final ObjectNode document = Output.object().put("problems", problems).put("warnings", warnings);
+        final long problems = count(findings, Finding.Level.PROBLEM);
+        final long warnings = count(findings, Finding.Level.WARNING);
+        output.print(document(findings), text(findings) + "problems: " + problems + ", warnings: " + warnings);
+        return problems > 0 || isStrict && warnings > 0 ? Errors.FAILED : 0;
+    }
+
+    private static long count(final List<Finding> findings, final Finding.Level level)
+    {
+        return findings.stream().filter(finding -> finding.level() == level).count();
+    }
+
+    private static ObjectNode document(final List<Finding> findings)
+    {
+        final ObjectNode document = Output.object().put("problems", count(findings, Finding.Level.PROBLEM))
+            .put("warnings", count(findings, Finding.Level.WARNING));
         final ArrayNode rows = document.putArray("findings");
         findings.forEach(finding -> rows.addObject().put("check", finding.check())
             .put("level", finding.level().name()).put("seen", finding.seen()).put("mend", finding.mend()));
-        output.print(document, findings.stream().map(this::text).collect(Collectors.joining()) +
-            "problems: " + problems + ", warnings: " + warnings);
-        return problems > 0 || isStrict && warnings > 0 ? Errors.FAILED : 0;
+        return document;
     }
 
     private void checkVenue(final List<Finding> findings) throws IOException, InterruptedException
@@ -77,13 +123,19 @@ public final class DoctorCommand extends VenueCommand
         }
         if (file != null && file.clientGateway() != null)
         {
-            findings.addAll(VenueChecks.masterKey(file.clientGateway()));
-            findings.addAll(VenueChecks.warnings(file.clientGateway()));
+            findings.addAll(VenueChecks.masterKey(file.clientGateway(), file.certificates()));
+            findings.addAll(VenueChecks.warnings(file.clientGateway(), file.certificates()));
         }
+    }
+
+    private String text(final List<Finding> findings)
+    {
+        return findings.stream().map(this::text).collect(Collectors.joining());
     }
 
     private String text(final Finding finding)
     {
+        final String mend = finding.mend().replace("\n", "\n" + " ".repeat(MEND_COLUMN));
         final String level = String.format("%-8s", finding.level());
         final String painted = switch (finding.level())
         {
@@ -93,6 +145,6 @@ public final class DoctorCommand extends VenueCommand
             case PROBLEM -> Colour.RED.paint(level, output.caller());
         };
         return String.format("%s %-16s %s%n", painted, finding.check(), finding.seen()) +
-            (finding.mend().isEmpty() ? "" : String.format("%25s %s%n", "mend:", finding.mend()));
+            (finding.mend().isEmpty() ? "" : String.format("%25s %s%n", "mend:", mend));
     }
 }

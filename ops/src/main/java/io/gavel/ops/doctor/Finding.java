@@ -3,7 +3,7 @@ package io.gavel.ops.doctor;
 /**
  * What one check found.
  *
- * @param mend what to do about it; empty where nothing is to be done.
+ * @param mend what to do about it; empty where nothing is to be done. It may have several lines.
  */
 record Finding(String check, Level level, String seen, String mend)
 {
@@ -26,6 +26,12 @@ record Finding(String check, Level level, String seen, String mend)
     static Finding unknown(final String check, final String why)
     {
         return new Finding(check, Level.UNKNOWN, why, "");
+    }
+
+    /** For what has to be seen to pass. */
+    static Finding unseen(final String check, final String why, final String mend)
+    {
+        return new Finding(check, Level.UNKNOWN, why, mend);
     }
 
     /** From what a node would say at its start, which has the form "what is wrong: what to do". */

@@ -1,5 +1,6 @@
 package io.gavel.ops.doctor;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.capacity.NodeCapacity;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.watch.Consumers;
@@ -11,10 +12,11 @@ import io.gavel.packet.PathProbe;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
-
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -147,10 +149,10 @@ final class VenueChecks
             Finding.ok("strict", "callers have to prove who they are"));
     }
 
-    static List<Finding> warnings(final URI clientGateway) throws InterruptedException
+    static List<Finding> warnings(final URI clientGateway, final Path certificates) throws InterruptedException
     {
         final List<Finding> findings = new ArrayList<>();
-        NodeStatus.json(clientGateway.resolve("/v1/health")).ifPresent(health -> WARNING_MENDS.forEach((check, mend) ->
+        health(clientGateway, certificates).ifPresent(health -> WARNING_MENDS.forEach((check, mend) ->
         {
             final String warning = health.path(check + "Warning").asText();
             if (!warning.isEmpty())
@@ -161,9 +163,15 @@ final class VenueChecks
         return findings;
     }
 
-    static List<Finding> masterKey(final URI clientGateway) throws InterruptedException
+    private static Optional<JsonNode> health(final URI clientGateway, final Path certificates)
+        throws InterruptedException
     {
-        return NodeStatus.json(clientGateway.resolve("/v1/health")).filter(health -> health.has("unopenedKeys"))
+        return NodeStatus.jsonOfGateway(clientGateway.resolve("/v1/health"), certificates);
+    }
+
+    static List<Finding> masterKey(final URI clientGateway, final Path certificates) throws InterruptedException
+    {
+        return health(clientGateway, certificates).filter(health -> health.has("unopenedKeys"))
             .map(health -> health.path("unopenedKeys").asLong()).map(unopened -> Finding
                 .ok("master key", "that of " + clientGateway + " opens all HMAC keys" +
                     (unopened == 0 ? "" : " but " + unopened))

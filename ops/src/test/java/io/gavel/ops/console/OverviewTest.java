@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelOperator;
 import io.gavel.cluster.TestCluster;
+import io.gavel.ops.cli.Output;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
@@ -127,6 +128,10 @@ class OverviewTest
         awaitNeeds(olga, "The backup is 3 h old. Silent");
         rig.reportBackup(Instant.now().plus(Duration.ofDays(1)), "STALLED", 300);
         awaitNeeds(olga, "The backup is 5 min old. Stalled");
+        Files.writeString(rig.venue.directory().resolve("backup.json"), Output.object()
+            .put("time", Instant.now().plus(Duration.ofDays(1)).toString())
+            .set("sealingProblems", Output.JSON.createArrayNode().add("the disk is full")).toString());
+        awaitNeeds(olga, "Lacks files of the machine");
         Files.writeString(rig.venue.directory().resolve("backup.json"), "");
         awaitNeeds(olga, "its age is not known");
         awaitNeeds(new Visitor(rig.console).logOn("rita"), "The console knows of no backup.");

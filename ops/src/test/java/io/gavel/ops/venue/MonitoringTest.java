@@ -250,7 +250,8 @@ class MonitoringTest
         final int port = FreePorts.blocks(1);
         Files.copy(FILES.resolve("alerts.yml"), dir.resolve("alerts.yml"));
         final Path config = Files.writeString(dir.resolve("prometheus.yml"),
-            Files.readString(FILES.resolve("prometheus.yml")).replace("5s", "1s").replaceAll("targets: .*",
+            Files.readString(FILES.resolve("prometheus.yml")).replace("5s", "1s").replaceAll("alerting: .*", "")
+                .replaceAll("targets: .*",
                 "targets: " + PORTS.values().stream().map(target -> "'127.0.0.1:" + target + "'").toList()));
         final Process prometheus = new ProcessBuilder("prometheus", "--config.file=" + config,
             "--storage.tsdb.path=" + dir.resolve("series"), "--web.listen-address=127.0.0.1:" + port)

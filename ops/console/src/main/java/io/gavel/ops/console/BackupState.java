@@ -84,6 +84,10 @@ record BackupState(JsonNode report, Instant time)
         {
             return Cell.badge("Stalled", Tone.BAD);
         }
+        if (!report.path("sealingProblems").isEmpty())
+        {
+            return Cell.badge("Lacks files of the machine", Tone.BAD);
+        }
         return followedNode() < 0 ?
             Cell.badge("Looks for a node", Tone.WARN) : Cell.badge("Follows node " + followedNode(), Tone.GOOD);
     }

@@ -147,7 +147,7 @@ public final class InitCommand extends GavelCommand
         output.print(Output.object().put("directory", directory.toString()).put("backupKey", backupKey().toString()),
             directory + " has a backup from its next start on. With several hosts, first copy " +
             VenueFolder.PROCESSES + ", " + BackupSetup.PUBLIC_KEY + " and " + BackupSetup.OPERATORS_FOLDER +
-            " to each.\n" + keyAdvice().strip());
+            " from each host's folder here to that host. Then restart ./gavel up, one host at a time.\n" + keyAdvice().strip());
         return 0;
     }
 
@@ -384,6 +384,8 @@ public final class InitCommand extends GavelCommand
             (tunnelNetwork == null ? "" : "Each folder, and yours, has its tunnels in " + Tunnels.FILE_NAME +
             ". Start them first, as docs/operating/network.md says.\n") +
             "Copy each machine's folder to it, and start it there:\n" +
-            folders.stream().map(folder -> "  ./gavel up " + folder).collect(Collectors.joining("\n")));
+            folders.stream().map(folder -> "  ./gavel up " + folder).collect(Collectors.joining("\n")) +
+            "\nThen see what it still needs before it takes real money:\n  ./gavel doctor --go-live --venue " +
+            directory);
     }
 }

@@ -1,0 +1,70 @@
+package io.gavel.ops.venue;
+
+import io.gavel.cluster.config.NodeContext;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a machine's folder tells {@code up} to run.
+ *
+ * @param backups    the directories of the backups that seal its folder.
+ * @param webServers the addresses of its client gateways and consoles, by the names of their processes.
+ */
+public record HostPlan(Path folder, int nodes, List<Path> backups, Map<String, URI> webServers)
+{
+    /** The traders of the market file that {@code init} writes. */
+    public static final List<String> SAMPLE_TRADERS = List.of(VenueSecrets.TRADER, VenueSecrets.OTHER_TRADER);
+
+    /** Of a venue's folder, and of the hosts' folders in it. A standby host runs only its node, and is left out. */
+    public static List<HostPlan> in(final Path directory) throws IOException
+    {
+        final List<HostPlan> plans = new ArrayList<>();
+        for (final VenueFolder machine : new VenueFolder(directory).machines())
+        {
+            if (!isStandby(machine))
+            {
+                plans.add(new HostPlan(
+                    machine.path(), machine.nodeFiles().size(), BackupSetup.backupsOf(machine), webServers(machine)));
+            }
+        }
+        return plans;
+    }
+
+    /** Where {@code init --backup} has written the key that opens the backups. */
+    public static Path backupKeyIn(final Path directory)
+    {
+        return directory.resolve(BackupSetup.PRIVATE_KEY);
+    }
+
+    private static boolean isStandby(final VenueFolder machine) throws IOException
+    {
+        return machine.nodeFiles().stream()
+            .anyMatch(file -> !NodeContext.load(file).concludeSettings().copiesFrom().nodes().isEmpty());
+    }
+
+    private static Map<String, URI> webServers(final VenueFolder machine) throws IOException
+    {
+        final Map<String, URI> servers = new LinkedHashMap<>();
+        for (final FolderProcess process : machine.processes())
+        {
+            final boolean isWebServer = process.is(FolderProcess.CLIENT_GATEWAY) || process.is(FolderProcess.CONSOLE);
+            if (isWebServer && process.url() != null)
+            {
+                servers.put(process.name(), process.url());
+            }
+        }
+        return servers;
+    }
+
+    /** That of its folder, which for one of several hosts is the host's. */
+    public String name()
+    {
+        return folder.getFileName().toString();
+    }
+}
