@@ -31,8 +31,9 @@ import org.junit.jupiter.api.Test;
 class RulesDocumentTest
 {
     private static final Path CONCEPTS = Path.of("../docs/concepts");
-    private static final List<String> NAMES =
-        List.of("orders.md", "parties.md", "trading-day.md", "balances.md", "risk.md", "commands.md");
+    private static final List<String> NAMES = List.of(
+        "orders.md", "stops.md", "parties.md", "trading-day.md", "balances.md", "payments.md", "risk.md", "roles.md",
+        "commands.md", "guarantees.md", "../operating/payments-after-a-restore.md");
     private static final Path SCRIPTS = Path.of("src/test/resources/golden");
 
     // They need more orders, levels, rows or shards than a script can have; BoundsTest and its like show them.
