@@ -29,7 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * One operator tries every admin command in any order. She also knows the passwords that several people may know, and
- * acts as whoever she has given a password or a key. No money may come of it.
+ * acts as whoever she has given a password or a key, also before the control was turned on. No money may come of it.
  */
 class OneOperatorSearchTest
 {
@@ -37,8 +37,8 @@ class OneOperatorSearchTest
     private static final int USD = 2;
     private static final Pattern GIVING_ACCESS =
         Pattern.compile("(SetPassword|AddApiKey|GrantPass) .*participantId=(\\d+).*");
-    // The first operator, olga, and the emergency logon.
-    private static final List<Integer> HER_LOGONS = List.of(0, 1, 3);
+    // The first operator, olga, the emergency logon, a script's, and alice, whose key olga has made.
+    private static final List<Integer> HER_LOGONS = List.of(0, 1, 3, 4, 7);
     private static final String VENUE = """
         time 1s
         open 100 0
@@ -50,7 +50,9 @@ class OneOperatorSearchTest
         100 participant alice TRADER
         100 participant bank CUSTODIAN
         100 participant bob TRADER
+        100 participant script OPERATOR
         100 SetLogon participantId=0 kind=SERVICE
+        100 SetLogon participantId=7 kind=SERVICE
         100 SetLogon participantId=3 kind=EMERGENCY
         100 account 4
         100 account 6
@@ -67,22 +69,24 @@ class OneOperatorSearchTest
         104 AddDestination assetId=2 address=iban keyId=w
         104 RequestWithdrawal accountId=1 assetId=2 address=iban keyId=w amountMinor=100 clientId=paid
         100 ReportWithdrawal paymentId=#1 status=TAKEN
+        104 AddDestination assetId=2 address=hers keyId=w
+        104 RequestWithdrawal accountId=1 assetId=2 address=hers keyId=w amountMinor=1 clientId=trial
         104 RequestWithdrawal accountId=1 assetId=2 address=iban keyId=w amountMinor=900 clientId=large
         after 86400s
         """;
     // A field that is not here is 0, or empty.
     private static final Map<String, List<String>> VALUES = Map.ofEntries(
-        entry("participantId", List.of("0", "1", "2", "3", "4", "4", "5", "7")),
-        entry("custodianId", List.of("0", "5", "7")),
+        entry("participantId", List.of("0", "1", "2", "3", "4", "4", "5", "7", "8")),
+        entry("custodianId", List.of("0", "5", "8")),
         entry("accountId", List.of("1", "2")),
         entry("fromAccountId", List.of("1")),
         entry("toAccountId", List.of("2")),
         entry("assetId", List.of("2")),
-        entry("paymentId", List.of("#1", "#2")),
+        entry("paymentId", List.of("#1", "#3")),
         entry("amountMinor", List.of("100")),
         entry("deltaMinor", List.of("100")),
         entry("dayLimitMinor", List.of("-1")),
-        entry("approvalAboveMinor", List.of("-1")),
+        entry("approvalAboveMinor", List.of("-1", "500")),
         entry("custodianDayLimitMinor", List.of("-1")),
         entry("iterations", List.of("4096")),
         entry("name", List.of("nina")),

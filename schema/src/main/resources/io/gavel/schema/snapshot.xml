@@ -671,6 +671,7 @@
         <field name="assetId" id="3" type="int32"/>
         <field name="address" id="4" type="Address"/>
         <field name="tag" id="5" type="AddressTag"/>
+        <field name="approved" id="6" type="uint8" sinceVersion="23" description="1 where two people have approved a withdrawal to it"/>
     </sbe:message>
 
     <sbe:message name="SnapshotPayer" id="57" sinceVersion="13" description="Behind its asset&apos;s SnapshotFundingTerms, oldest first: how far one who pays has come after a restore">

@@ -29,9 +29,18 @@ public final class Destinations
     private int count;
     private long bytes;
 
-    /** The tag is empty where the address needs none. */
-    public record Destination(int assetId, String address, String tag, long registeredNs)
+    /**
+     * @param tag        empty where the address needs none.
+     * @param isApproved whether two people have approved a withdrawal to it, under two-person control.
+     */
+    public record Destination(int assetId, String address, String tag, long registeredNs, boolean isApproved)
     {
+        /** One that is not approved. */
+        public Destination(final int assetId, final String address, final String tag, final long registeredNs)
+        {
+            this(assetId, address, tag, registeredNs, false);
+        }
+
         private int bytes()
         {
             return ROW_BYTES + address.length() + tag.length();
@@ -84,8 +93,9 @@ public final class Destinations
             final String address = from.getStringAscii(at);
             final String tag = from.getStringAscii(at + Integer.BYTES + address.length());
             at += 2 * Integer.BYTES + address.length() + tag.length();
-            all.add(new Destination(from.getInt(at), address, tag, from.getLong(at + Integer.BYTES)));
-            at += Integer.BYTES + Long.BYTES;
+            all.add(new Destination(from.getInt(at), address, tag, from.getLong(at + Integer.BYTES),
+                0 != from.getByte(at + Integer.BYTES + Long.BYTES)));
+            at += Integer.BYTES + Long.BYTES + Byte.BYTES;
         }
 
         return all;
@@ -102,7 +112,8 @@ public final class Destinations
             at += to.putStringAscii(at, each.tag);
             to.putInt(at, each.assetId);
             to.putLong(at + Integer.BYTES, each.registeredNs);
-            at += Integer.BYTES + Long.BYTES;
+            to.putByte(at + Integer.BYTES + Long.BYTES, (byte)(each.isApproved ? 1 : 0));
+            at += Integer.BYTES + Long.BYTES + Byte.BYTES;
         }
         packed.set(indexes.applyAsInt(participantId), all.isEmpty() ? null : Arrays.copyOf(to.byteArray(), at));
     }
@@ -134,6 +145,14 @@ public final class Destinations
         pack(participantId, all);
         bytes += destination.bytes();
         count++;
+    }
+
+    /** Marks one that is there as approved. */
+    public void approve(final int participantId, final Destination known)
+    {
+        final List<Destination> all = of(participantId);
+        all.set(all.indexOf(known), new Destination(known.assetId, known.address, known.tag, known.registeredNs, true));
+        pack(participantId, all);
     }
 
     /** Removes one that is there. */

@@ -94,7 +94,7 @@ public final class WithdrawalCommands
         if (context.answer(paymentId, NONE != asset ? asset : checkRequest(wanted)))
         {
             // By the day's sum, so that small parts don't get around the approval.
-            final boolean needsApproval = FundingTerms.exceeds(approvalAboveMinor(wanted.assetId()),
+            final boolean needsApproval = FundingTerms.exceeds(approvalAboveMinor(wanted),
                 days.today(context.participantId(), wanted.assetId()).outMinor(), wanted.amountMinor());
             final Payment added = bookings.add(
                 paymentId, wanted, needsApproval ? AWAITING_APPROVAL : REQUESTED, FundingTerms.NONE, "", Place.NONE);
@@ -102,13 +102,29 @@ public final class WithdrawalCommands
         }
     }
 
-    // Under two-person control, an amount passes without approval only where the terms say so.
-    private long approvalAboveMinor(final int assetId)
+    // An operator may have the trader's key. So under two-person control, an amount passes without approval only where
+    // the terms say so, and only to a destination that two people have seen.
+    private long approvalAboveMinor(final Payment.Instruction wanted)
     {
-        final long aboveMinor = terms(assetId).approvalAboveMinor();
-        final boolean isControlOn = context.venue.participants().staff().proposals.isControlOn;
+        final long aboveMinor = terms(wanted.assetId()).approvalAboveMinor();
+        if (!isUnderTwoPersonControl())
+        {
+            return aboveMinor;
+        }
 
-        return isControlOn && FundingTerms.NONE == aboveMinor ? 0 : aboveMinor;
+        return FundingTerms.NONE != aboveMinor && destinationOf(wanted).isApproved() ? aboveMinor : 0;
+    }
+
+    private boolean isUnderTwoPersonControl()
+    {
+        return venue.participants().staff().proposals.isControlOn;
+    }
+
+    // Null where it is not registered.
+    private Destinations.Destination destinationOf(final Payment.Instruction withdrawal)
+    {
+        return custody.destinations()
+            .find(withdrawal.participantId(), withdrawal.assetId(), withdrawal.address(), withdrawal.tag());
     }
 
     private static boolean includesFee(final RequestWithdrawalDecoder command)
@@ -186,8 +202,7 @@ public final class WithdrawalCommands
     private RejectReason checkStops(final Payment.Instruction wanted)
     {
         final KillSwitches switches = venue.killSwitches();
-        final Destinations.Destination destination =
-            custody.destinations().find(wanted.participantId(), wanted.assetId(), wanted.address(), wanted.tag());
+        final Destinations.Destination destination = destinationOf(wanted);
 
         return checks.isUnreconciled(wanted.assetId()) ? NOT_RECONCILED :
             switches.isKilled(Scope.MARKET, 0) ? RejectReason.MARKET_KILLED :
@@ -278,6 +293,19 @@ public final class WithdrawalCommands
         if (context.answer(null == withdrawal ? 0 : withdrawal.paymentId(), reason) && status != withdrawal.status())
         {
             carryOut(bookings.change(withdrawal, status, FundingTerms.NONE, ""));
+            if (REQUESTED == status && isUnderTwoPersonControl())
+            {
+                approveDestination(withdrawal.instruction());
+            }
+        }
+    }
+
+    private void approveDestination(final Payment.Instruction withdrawal)
+    {
+        final Destinations.Destination destination = destinationOf(withdrawal);
+        if (null != destination)
+        {
+            custody.destinations().approve(withdrawal.participantId(), destination);
         }
     }
 

@@ -55,7 +55,8 @@ final class FundingRecords
         }
         sections.accept(custody.destinations().freeze((each, ownerId) ->
             later.send(later.begin(new SnapshotDestinationEncoder()).registeredNs(each.registeredNs())
-            .participantId(ownerId).assetId(each.assetId()).address(each.address()).tag(each.tag()))));
+            .participantId(ownerId).assetId(each.assetId()).address(each.address()).tag(each.tag())
+            .approved((short)(each.isApproved() ? 1 : 0)))));
         final PagedRows<FundingDays.Row> days = custody.days().freeze();
         sections.accept(() -> later.writeRows(new SnapshotFundingDaysEncoder(), SnapshotFundingDaysEncoder::rowsCount,
             days.size(), (rows, i) -> rows.next().inMinor(days.get(i).inMinor()).outMinor(days.get(i).outMinor())
@@ -80,8 +81,8 @@ final class FundingRecords
 
     void load(final SnapshotDestinationDecoder from)
     {
-        custody.destinations().add(from.participantId(),
-            new Destinations.Destination(from.assetId(), from.address(), from.tag(), from.registeredNs()));
+        custody.destinations().add(from.participantId(), new Destinations.Destination(
+            from.assetId(), from.address(), from.tag(), from.registeredNs(), 1 == from.approved()));
     }
 
     void load(final SnapshotFundingDaysDecoder from)
