@@ -1,6 +1,7 @@
 package io.gavel.engine.admin;
 
 import io.gavel.engine.EngineOutput;
+import io.gavel.engine.Limits;
 import io.gavel.engine.OtherClusters;
 import io.gavel.engine.Venue;
 import io.gavel.engine.event.EventEncoder;
@@ -129,12 +130,16 @@ public final class ShardAdapter
         };
     }
 
-    // A shard believes what a courier brings. So under two-person control only a program may be one.
     private boolean mayBeCourier(final Participant sender)
     {
         final StaffLogons staff = venue.participants().staff();
-        final boolean isProgram = !staff.isOnePerson(sender) && !staff.isEmergency(sender.participantId());
+        if (!venue.shards().isSharded())
+        {
+            return !staff.proposals.isControlOn;
+        }
+        // An empty cluster knows only the first operator, who must therefore be able to fill it to the end.
+        final boolean fills = venue.shards().copies.cursor() < 0 && Limits.FIRST_OPERATOR_ID == sender.participantId();
 
-        return !staff.proposals.isControlOn || isProgram && venue.shards().isSharded();
+        return fills || staff.mayBeCourier(sender);
     }
 }

@@ -19,6 +19,9 @@ public final class StaffLogons
     public static final int PASSES_OF_ONE_MAX = 16;
     public static final long PASS_NS_MAX = 3_600_000_000_000L;
 
+    /** The name of the operator whose logon is set aside for the couriers between shards. */
+    public static final String COURIER = "courier";
+
     /** In place of a pass's id. */
     public static final long BY_PASSWORD = 0;
 
@@ -135,11 +138,23 @@ public final class StaffLogons
         return LogonKind.EMERGENCY == rule(participantId).kind;
     }
 
-    /** Whether a logon of staff is one person's alone. The first operator's password is in the venue's files. */
+    /** Whether a logon of staff is one person's alone. The venue's files have two passwords of operators. */
     public boolean isOnePerson(final Participant participant)
     {
         return isStaff(participant.role()) && Limits.FIRST_OPERATOR_ID != participant.participantId() &&
-            rule(participant.participantId()).isPersonal();
+            !COURIER.equals(participant.name()) && rule(participant.participantId()).isPersonal();
+    }
+
+    /**
+     * Whether an operator may bring what a shard believes unchecked. That could make money, so under two-person
+     * control only the couriers' own logon may, and only as long as nobody has made it a person's.
+     */
+    public boolean mayBeCourier(final Participant operator)
+    {
+        final Rule rule = rule(operator.participantId());
+        final boolean isOfPrograms = rule.isUsual() || LogonKind.SERVICE == rule.kind;
+
+        return !proposals.isControlOn || isOfPrograms && COURIER.equals(operator.name());
     }
 
     /** Whether his password opens no session. */

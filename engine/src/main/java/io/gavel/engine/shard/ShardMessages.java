@@ -372,7 +372,11 @@ public final class ShardMessages
             return NONE;
         }
 
-        return Role.OPERATOR == sender.role() ? onStep(step) : NOT_PERMITTED;
+        // Until it is reconciled, a restored shard has funds again that it had sent away.
+        final boolean isBarred =
+            ShardStepType.END_RESTORE.value() == step.stepRaw() && !venue.participants().staff().mayBeCourier(sender);
+
+        return Role.OPERATOR == sender.role() && !isBarred ? onStep(step) : NOT_PERMITTED;
     }
 
     private RejectReason onStep(final ShardStepDecoder step)

@@ -1,15 +1,19 @@
 package io.gavel.sandbox;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.Courier;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.LedgerDesk;
 import io.gavel.client.NewOrder;
 import io.gavel.client.Proposal;
+import io.gavel.client.QueryRejectedException;
+import io.gavel.schema.LogonKind;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.venue.ProposedCommands;
+import io.gavel.venue.ShardMap;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -28,6 +32,7 @@ import static io.gavel.sandbox.ShardedVenue.done;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 @Timeout(60)
@@ -49,6 +54,11 @@ class TwoPersonControlTest
         bob = sandbox.trader("bob");
         olga = person("olga", Role.OPERATOR);
         otto = person("otto", Role.OPERATOR);
+        if (shards > 1)
+        {
+            // The sandbox's own courier logs on as the first operator, whom the control stops.
+            opened.add(0, carry(logOn("courier", Role.OPERATOR)));
+        }
     }
 
     @AfterEach
@@ -103,6 +113,7 @@ class TwoPersonControlTest
                 clients.add(client);
                 people.add(client.operator());
             }
+            done(venue.operator.operator().addParticipant("courier", Sandbox.PASSWORD.toCharArray(), Role.OPERATOR));
             people.forEach(each -> each.proposals().setControl(true).join());
 
             venue.shards.add(Sandbox.start(Sandbox.START.plusMillis(1), 0));
@@ -114,11 +125,44 @@ class TwoPersonControlTest
 
             final GavelOperator ofNewShard = venue.shards.get(1).operator();
             await().atMost(Duration.ofSeconds(50)).until(() -> ofNewShard.proposals().list().join().isControlOn());
-            // The rest of the filling still goes through.
-            await().atMost(Duration.ofSeconds(50)).until(() -> venue.operator.shards().placement().map().count() == 2);
-            ShardedVenue.await(venue.operator.shards().settled());
+            // The first operator fills the shard to the end, and only the courier brings what follows.
+            await().atMost(Duration.ofSeconds(50)).until(() -> venue.operator.shards().freshPlacement().join().map()
+                .shards().stream().noneMatch(ShardMap.Shard::isJoining));
+            venue.stopCourier();
+            clients.add(GavelClient.connect(venue.context("courier").allShards()));
+            final Courier courier = carry(clients.get(2));
+            try (courier)
+            {
+                ShardedVenue.await(venue.operator.shards().settled());
+            }
             CloseHelper.closeAll(clients);
         }
+    }
+
+    @Test
+    void shouldLetOnlyTheCouriersLogonCarryFunds()
+    {
+        start(2);
+        final GavelClient script = logOn("script", Role.OPERATOR);
+        done(olga.staff().setKind(script.participantId(), LogonKind.SERVICE));
+        turnOn();
+        sandbox.operatorClient().shards().settled().join();
+
+        for (final GavelClient each : List.of(sandbox.operatorClient(), script))
+        {
+            final CompletableFuture<Throwable> refusal = new CompletableFuture<>();
+            final Courier courier = each.shards().courier((task, failure) -> refusal.complete(failure));
+            try (courier)
+            {
+                assertEquals(RejectReason.NOT_PERMITTED,
+                    assertInstanceOf(QueryRejectedException.class, ShardedVenue.await(refusal)).reason());
+            }
+        }
+    }
+
+    private static Courier carry(final GavelClient client)
+    {
+        return client.shards().courier((task, failure) -> System.out.println(task + ": " + failure));
     }
 
     @Test
@@ -157,12 +201,17 @@ class TwoPersonControlTest
 
     private GavelOperator person(final String name, final Role role)
     {
+        return logOn(name, role).operator();
+    }
+
+    private GavelClient logOn(final String name, final Role role)
+    {
         done(sandbox.operator().addParticipant(name, Sandbox.PASSWORD.toCharArray(), role));
         sandbox.clock().catchUp();
         final GavelClient client = GavelClient.connect(sandbox.context(name).allShards());
         opened.add(0, client);
 
-        return client.operator();
+        return client;
     }
 
     private void turnOn()

@@ -7,6 +7,7 @@ import io.gavel.client.FencedException;
 import io.gavel.client.GavelClient;
 import io.gavel.client.LogonRefusedException;
 import io.gavel.client.QueryRejectedException;
+import io.gavel.engine.participant.StaffLogons;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
 import io.gavel.ops.cli.CommandFailure;
@@ -131,7 +132,8 @@ public final class CourierCommand extends ServerCommand implements Monitored
         else if (failure instanceof LogonRefusedException || failure instanceof ClientClosedException ||
             failure instanceof QueryRejectedException rejected && rejected.reason() == RejectReason.NOT_PERMITTED)
         {
-            stops.offer("a courier needs the logon of an operator: " + Errors.describe(failure));
+            stops.offer("a courier needs the logon of an operator, and under two-person control that of '" +
+                StaffLogons.COURIER + "': " + Errors.describe(failure));
         }
     }
 

@@ -2,9 +2,12 @@ package io.gavel.ops.shard;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.AdminReport;
 import io.gavel.client.AssetTotal;
 import io.gavel.client.GavelClient;
 import io.gavel.client.ShardDesk;
+import io.gavel.engine.participant.StaffLogons;
+import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Rejections;
@@ -18,13 +21,13 @@ import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import picocli.CommandLine.Option;
 
 /** Lets restored shards trade again, and prints what accounts owe. */
 @Command(name = "reconcile", description = "Make restored shards agree with the others, and list the debts.",
@@ -47,6 +50,12 @@ final class ReconcileCommand extends VenueCommand
         try (GavelClient client = venue.connectOperator(output, moved))
         {
             ShardCalls.requireAll(client);
+            if (!venue.operatorName(output).equals(StaffLogons.COURIER) && ProposalChanges.isControlOn(client))
+            {
+                throw new CommandFailure("under two-person control only '" + StaffLogons.COURIER + "' may reconcile " +
+                    "shards: give this command on a courier's machine, with --participant " + StaffLogons.COURIER +
+                    " --password-file FILE; nothing was changed");
+            }
             final Map<Integer, Long> venueIds = new TreeMap<>();
             for (final int id : moved.keySet())
             {
@@ -81,8 +90,13 @@ final class ReconcileCommand extends VenueCommand
         throws InterruptedException
     {
         // A shard that is there keeps its slots.
-        final RejectReason reason =
-            VenueOptions.await(client.shards().add(venueId, moved.get(shardId), 1)).rejectReason();
+        final AdminReport report = VenueOptions.await(client.shards().add(venueId, moved.get(shardId), 1));
+        if (report.proposalId() != 0)
+        {
+            throw new CommandFailure("the shards are reconciled, but two people must confirm the members of shard " +
+                shardId + ", which are proposal " + report.proposalId() + ": see ./gavel proposal list");
+        }
+        final RejectReason reason = report.rejectReason();
         if (reason != RejectReason.NONE && reason != RejectReason.ALREADY_SO)
         {
             throw new CommandFailure("the shards are reconciled, but the venue does not take the members of shard " +

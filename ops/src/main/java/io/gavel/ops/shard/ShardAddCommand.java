@@ -5,12 +5,12 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.LogonRefusedException;
 import io.gavel.engine.Behaviour;
+import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.action.SmallLimits;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.cli.Rejections;
 import io.gavel.ops.cli.SetupCommand;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueOptions;
@@ -28,6 +28,7 @@ import picocli.CommandLine.Parameters;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Makes an empty cluster a shard, and fills it with the venue's reference data. */
 @Command(name = "add", description = "Make an empty cluster the next shard, or tell the venue a shard's new members.",
@@ -136,6 +137,10 @@ final class ShardAddCommand extends SetupCommand
                 "add " +
                 joining.get().members() + ", or take it back by --cancel");
         }
+        if (known.isEmpty() && ProposalChanges.isControlOn(client))
+        {
+            ProposalChanges.requireCourier(client);
+        }
         if (known.isEmpty() && client.behaviourVersion() >= Feature.SHARED_LIMITS.behaviour())
         {
             new SmallLimits(client.shards().placement().map().count() + 1).tell(client, output);
@@ -167,14 +172,9 @@ final class ShardAddCommand extends SetupCommand
     private void add(final GavelClient client, final GavelOperator operator, final Optional<ShardMap.Shard> known)
         throws InterruptedException
     {
-        final AdminReport report = VenueOptions.await(operator.shards().add(venueId, members, slotRanges));
-        if (report.isRejected() && report.rejectReason() != RejectReason.ALREADY_SO)
-        {
-            throw new CommandFailure(
-                report.rejectReason() != RejectReason.INVALID_SHARD ? Rejections.sentence(report.rejectReason()) :
-                "shard 0 can't spare " + slotRanges + " ranges of order slots: give fewer --slot-ranges");
-        }
-        final int id = known.map(ShardMap.Shard::shardId).orElse((int)report.resultId());
+        final boolean isStored = known.filter((shard) -> shard.members().equals(members)).isPresent();
+        // Under two-person control, a repeat would only become another proposal.
+        final int id = isStored && ProposalChanges.isControlOn(client) ? known.get().shardId() : send(operator, known);
         final boolean isNew = known.map(ShardMap.Shard::isJoining).orElse(true);
         if (isNew)
         {
@@ -185,5 +185,21 @@ final class ShardAddCommand extends SetupCommand
         output.print(Output.object().put("shardId", id).put("members", members), "shard " + id + " is at " + members +
             (isNew ? "\nkeep ./gavel courier running, and give the shard assets by ./gavel shard move ASSET " + id :
             ""));
+    }
+
+    private int send(final GavelOperator operator, final Optional<ShardMap.Shard> known) throws InterruptedException
+    {
+        final CompletableFuture<AdminReport> answer = operator.shards().add(venueId, members, slotRanges);
+        final AdminReport report = VenueOptions.await(answer);
+        if (report.rejectReason() == RejectReason.INVALID_SHARD)
+        {
+            throw new CommandFailure(
+                "shard 0 can't spare " + slotRanges + " ranges of order slots: give fewer --slot-ranges");
+        }
+        if (report.rejectReason() != RejectReason.ALREADY_SO)
+        {
+            AdminReports.accepted(answer);
+        }
+        return known.map(ShardMap.Shard::shardId).orElse((int)report.resultId());
     }
 }

@@ -83,6 +83,7 @@ class ShardCommandsTest
 
         says("shard add " + second.members(), "shard 1 is at " + second.members());
         says("shard add " + second.members(), "shard 1 is at " + second.members());
+        refused("staff two-person on --why live", "couriers between shards must log on as 'courier'");
 
         await().until(() -> ShardPage.ask(first.members()).filter(map -> map.count() == 2)
             .map(map -> map.shards().get(1).members()), Optional.of(second.members().toString())::equals);

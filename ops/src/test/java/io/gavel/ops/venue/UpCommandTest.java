@@ -135,6 +135,43 @@ class UpCommandTest
     }
 
     @Test
+    void shouldCarryFundsAndAddAShardUnderTwoPersonControl() throws Exception
+    {
+        System.setProperty("gavel.home", home.toString());
+        final Path folder = home.resolve("venue");
+        ok("init \"" + folder + "\" --nodes 1 --shards 2 --port " + FreePorts.blocks(6));
+        up(folder);
+        final Path password = Files.writeString(home.resolve("password"), "a person's password");
+        final String as = " --why test --password-file " + password + " --participant ";
+        ok("participant add olga --role OPERATOR --new-password-file " + password);
+        ok("participant add otto --role OPERATOR --new-password-file " + password);
+        assertEquals(1, Run.of(Run.words("staff two-person on" + as + "olga")).status());
+        ok("staff two-person on" + as + "otto");
+
+        // BTC trades on shard 1, and alice's cash is on shard 0.
+        ok("order new BTC/USD sell 2 60000.0 --participant bob");
+        assertTrue(ok("order new BTC/USD buy 1 60000.0").contains("FILLED"));
+        assertTrue(Run.of("shard", "reconcile").err().contains("only 'courier' may reconcile"));
+        ok("shard reconcile --participant courier --connection 9 --password-file " +
+            new VenueFolder(folder).shard(1).courierPassword());
+
+        up.destroy();
+        assertTrue(up.waitFor(1, TimeUnit.MINUTES));
+        ok("init \"" + folder + "\" --shards 3");
+        up(folder);
+        final String proposal = log().replaceFirst("(?s).*(proposal confirm \\d+).*", "$1");
+        // The first operator has proposed it, and is no person. So olga's word makes a new proposal.
+        final String next = Run.of(Run.words(proposal + as + "olga")).err();
+        ok(next.replaceFirst("(?s).*(proposal confirm \\d+).*", "$1") + as + "otto");
+        up.destroy();
+        assertTrue(up.waitFor(1, TimeUnit.MINUTES));
+        up(folder);
+
+        assertTrue(log().contains("added shard 2") && log().contains("The venue is open."), log());
+        assertTrue(ok("order new BTC/USD buy 1 60000.0").contains("FILLED"));
+    }
+
+    @Test
     void shouldPromoteAllShardsOfAStandbyRegionAndTradeThere() throws Exception
     {
         final Path folder = home.resolve("venue");

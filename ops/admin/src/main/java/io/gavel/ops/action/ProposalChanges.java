@@ -3,11 +3,15 @@ package io.gavel.ops.action;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Proposal;
 import io.gavel.client.Proposals;
+import io.gavel.client.StaffLogon;
+import io.gavel.engine.participant.StaffLogons;
 import io.gavel.ops.action.Change.Outcome;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.schema.LogonKind;
+import io.gavel.schema.Role;
 import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
 
@@ -37,6 +41,33 @@ public final class ProposalChanges
                 "dropped, is over a day old, or needs an operator. See ./gavel proposal list"));
     }
 
+    /** False too for a venue whose behaviour has no such control. */
+    public static boolean isControlOn(final GavelClient client) throws InterruptedException
+    {
+        return client.behaviourVersion() >= Feature.TWO_PERSON_CONTROL.behaviour() && list(client).isControlOn();
+    }
+
+    /** Refuses a venue in which, under the control, nobody could carry anything between shards. */
+    public static void requireCourier(final GavelClient client) throws InterruptedException
+    {
+        if (StaffChanges.list(client).logons().stream().noneMatch(ProposalChanges::isCourier))
+        {
+            throw new CommandFailure("under two-person control the couriers between shards must log on as '" +
+                StaffLogons.COURIER + "', an enabled operator without a second factor, and the venue has none. Add " +
+                "it by ./gavel participant add " + StaffLogons.COURIER + " --role OPERATOR, keep its password only " +
+                "on the couriers' machines, and start each courier with --participant " + StaffLogons.COURIER);
+        }
+    }
+
+    private static boolean isCourier(final StaffLogon logon)
+    {
+        final boolean isOfPrograms =
+            logon.kind() == LogonKind.SERVICE || logon.kind() == LogonKind.PERSON && logon.factorId() == 0;
+        final boolean canAct = logon.role() == Role.OPERATOR && !logon.isDisabled() && !logon.needsPass();
+
+        return logon.name().equals(StaffLogons.COURIER) && isOfPrograms && canAct;
+    }
+
     public static Change control(final boolean isOn)
     {
         final String state = isOn ? "on" : "off";
@@ -48,6 +79,10 @@ public final class ProposalChanges
             actor ->
             {
                 Behaviours.require(actor.client(), VERSION, "two-person control");
+                if (isOn && actor.client().isSharded())
+                {
+                    requireCourier(actor.client());
+                }
                 actor.send(operator -> operator.proposals().setControl(isOn));
                 return new Outcome(Output.object().put("twoPersonControl", isOn), "two-person control is " + state);
             });

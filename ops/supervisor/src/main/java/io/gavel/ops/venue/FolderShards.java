@@ -4,6 +4,8 @@ import io.gavel.client.Courier;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.engine.Behaviour;
+import io.gavel.ops.action.ProposalChanges;
+import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Secrets;
@@ -116,13 +118,13 @@ final class FolderShards implements AutoCloseable
             final Path password = shard.getValue().folder().firstPassword();
             if (Files.exists(password))
             {
-                add(client, shard.getKey(), Secrets.fromFile(password));
-                awaitSettled(client, courier, shard.getKey());
-                if (shard.getKey() == 1)
+                if (ProposalChanges.isControlOn(client))
                 {
-                    addCourier(client, Secrets.fromFile(shard.getValue().folder().courierPassword()));
-                    // A courier can't log on to a shard that its participant has not reached.
-                    awaitSettled(client, courier, shard.getKey());
+                    joinUnderControl(client, courier, shard.getKey());
+                }
+                else
+                {
+                    join(client, courier, shard.getKey());
                 }
                 Files.delete(password);
                 progress.accept("added shard " + shard.getKey());
@@ -130,12 +132,47 @@ final class FolderShards implements AutoCloseable
         }
     }
 
+    private void join(final GavelClient client, final Courier courier, final int shardId)
+        throws IOException, InterruptedException
+    {
+        final VenueFolder folder = venues.get(shardId).folder();
+        add(client, shardId, Secrets.fromFile(folder.firstPassword()));
+        awaitSettled(client, courier, shardId);
+        if (shardId == 1)
+        {
+            addCourier(client, Secrets.fromFile(folder.courierPassword()));
+            // A courier can't log on to a shard that its participant has not reached.
+            awaitSettled(client, courier, shardId);
+        }
+    }
+
+    // Under two-person control the operator may only fill the shard. The machine's own courier brings what follows.
+    private void joinUnderControl(final GavelClient client, final Courier courier, final int shardId)
+        throws IOException, InterruptedException
+    {
+        final VenueFolder folder = venues.get(shardId).folder();
+        if (shardId == 1)
+        {
+            addCourier(client, Secrets.fromFile(folder.courierPassword()));
+        }
+        ProposalChanges.requireCourier(client);
+        add(client, shardId, Secrets.fromFile(folder.firstPassword()));
+        new Patience(fillTimeout, POLL_MS).await(
+            () -> !VenueOptions.await(client.shards().freshPlacement()).map().shards().get(shardId).isJoining(),
+            () -> notFilled(courier, shardId));
+    }
+
+    private CommandFailure notFilled(final Courier courier, final int shardId)
+    {
+        return new CommandFailure(
+            of(shardId, "not filled in " + fillTimeout.toSeconds() + " s: " + courier.problems()));
+    }
+
     private void awaitSettled(final GavelClient client, final Courier courier, final int shardId)
         throws InterruptedException
     {
         final CompletableFuture<Void> settled = client.shards().settled();
-        new Patience(fillTimeout, POLL_MS).await(settled::isDone, () -> new CommandFailure(
-            of(shardId, "not filled in " + fillTimeout.toSeconds() + " s: " + courier.problems())));
+        new Patience(fillTimeout, POLL_MS).await(settled::isDone, () -> notFilled(courier, shardId));
         VenueOptions.await(settled);
     }
 
@@ -166,7 +203,7 @@ final class FolderShards implements AutoCloseable
         }
         // Two ranges of order slots each, as long as there are enough for all.
         final int slotRanges = (1 + venues.size()) * 2 <= ShardMap.SHARDS_MAX ? 2 : 1;
-        VenueOptions.done(client.operator().because("first start").shards()
+        AdminReports.accepted(client.operator().because("first start").shards()
             .add(venueId, shard.file().members(), slotRanges));
     }
 
@@ -175,7 +212,8 @@ final class FolderShards implements AutoCloseable
         if (VenueOptions.await(client.directory().participant(NewShards.COURIER)).isEmpty())
         {
             final GavelOperator operator = client.operator().because("first start");
-            final int id = (int)VenueOptions.done(operator.addParticipant(NewShards.COURIER, password, Role.OPERATOR));
+            final int id =
+                (int)AdminReports.resultOf(operator.addParticipant(NewShards.COURIER, password, Role.OPERATOR));
             if (client.behaviourVersion() >= Feature.STAFF_LOGONS.behaviour() &&
                 VenueOptions.await(operator.staff().list()).isDemanded())
             {

@@ -2,6 +2,7 @@ package io.gavel.ops.venue;
 
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
+import io.gavel.engine.participant.StaffLogons;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
 final class NewShards
 {
     /** The couriers' participant, and their process. */
-    static final String COURIER = "courier";
+    static final String COURIER = StaffLogons.COURIER;
 
     private static final Set<String> KEPT_GATEWAY_KEYS =
         Set.of(GatewayContext.HISTORY_DAYS, GatewayContext.HISTORY_SIZE, GatewayContext.ALERTS_URL);
