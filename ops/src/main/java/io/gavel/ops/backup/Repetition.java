@@ -9,10 +9,13 @@ import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.lost.Restriction;
+import io.gavel.schema.AccountStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
+import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -23,6 +26,7 @@ final class Repetition
 
     private final GavelClient client;
     private final Map<Integer, String> names;
+    private final List<Asset> assets;
 
     /** What came of one, and whether a restriction is still missing that this command should have imposed. */
     record Result(String text, boolean hasFailed)
@@ -33,10 +37,16 @@ final class Repetition
         static final Result BY_HAND = new Result("DO IT BY HAND: it would lock you or the venue's programs out", false);
     }
 
-    Repetition(final GavelClient client)
+    /** A withdrawal destination. Its asset is null where the venue has lost that too. */
+    private record Destination(int ownerId, Asset asset, String address, String tag)
+    {
+    }
+
+    Repetition(final GavelClient client) throws InterruptedException
     {
         this.client = client;
         names = Participants.allNames(client);
+        assets = VenueOptions.await(client.assets());
         // Asking fills what the client knows.
         client.instruments();
     }
@@ -55,7 +65,18 @@ final class Repetition
             case FACTOR_RESET -> "reset the second factors of " + name(lost);
             case DISABLED -> "disable " + name(lost);
             case STAFF_DEMAND -> "demand a second factor of all staff";
+            case TWO_PERSON_CONTROL -> "turn two-person control on";
+            case SUSPENDED -> "suspend account " + lost.target();
+            case REMOVED_DESTINATION -> describe(destination(lost));
         };
+    }
+
+    private String describe(final Destination removed)
+    {
+        final String asset = removed.asset == null ? "" : removed.asset.symbol() + " ";
+
+        return "remove the " + asset + "destination " + (removed.address + " " + removed.tag).strip() + " of " +
+            Participants.shown(names, removed.ownerId);
     }
 
     Result repeat(final Restriction lost, final GavelOperator operator) throws InterruptedException
@@ -78,7 +99,25 @@ final class Repetition
             case FACTOR_RESET -> resetFactor(id(lost), operator);
             case DISABLED -> resultOf(operator.disableParticipant(id(lost)));
             case STAFF_DEMAND -> resultOf(operator.staff().demand(true));
+            case TWO_PERSON_CONTROL -> resultOf(operator.proposals().setControl(true));
+            case SUSPENDED -> resultOf(operator.risk().setAccountStatus(id(lost), AccountStatus.SUSPENDED));
+            case REMOVED_DESTINATION -> remove(destination(lost), operator);
         };
+    }
+
+    private Result remove(final Destination removed, final GavelOperator operator) throws InterruptedException
+    {
+        return removed.asset == null ? Result.NOT_NEEDED : resultOf(client.funding().because(operator.why())
+            .removeDestination(removed.ownerId, removed.asset.symbol(), removed.address, removed.tag));
+    }
+
+    private Destination destination(final Restriction lost)
+    {
+        final String[] parts = lost.target().split(" ");
+        final int assetId = Integer.parseInt(parts[1]);
+        final Asset asset = assets.stream().filter(each -> each.assetId() == assetId).findAny().orElse(null);
+
+        return new Destination(Integer.parseInt(parts[0]), asset, parts[2], parts.length > 3 ? parts[3] : "");
     }
 
     private boolean locksOut(final Restriction lost)
@@ -105,14 +144,15 @@ final class Repetition
     {
         final AdminReport report = VenueOptions.await(answer);
         final RejectReason reason = report.rejectReason();
-        final boolean isGone = reason.name().startsWith("UNKNOWN_") || reason == RejectReason.INSTRUMENT_DELISTED;
+        final boolean isGone = reason.name().startsWith("UNKNOWN_") || reason == RejectReason.INSTRUMENT_DELISTED ||
+            reason == RejectReason.ACCOUNT_CLOSED;
         if (reason == RejectReason.ALREADY_SO || isGone)
         {
             return Result.NOT_NEEDED;
         }
         if (report.proposalId() != 0)
         {
-            return new Result("WAITS for a second person, as proposal " + report.proposalId(), true);
+            return new Result("WAITS for another person: ./gavel proposal confirm " + report.proposalId(), true);
         }
         if (report.isRejected())
         {

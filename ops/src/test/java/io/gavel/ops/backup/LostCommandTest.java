@@ -93,13 +93,52 @@ class LostCommandTest
         }
     }
 
+    @Test
+    void shouldRepeatSuspensionsAndRemovalsAndProposeTwoPersonControl() throws Exception
+    {
+        try (RestoredVenue venue = new RestoredVenue(1, dir))
+        {
+            for (final String who : List.of("olga --role OPERATOR", "otto --role OPERATOR", "bank --role CUSTODIAN"))
+            {
+                venue.ok("participant add " + who + " --new-password-file " + dir.resolve("password"));
+            }
+            venue.ok("funding set USD --custodian bank --why kept");
+            addKey(venue);
+            venue.ok("funding destination add USD thief" + venue.as("alice"));
+            venue.ok("funding destination add USD exchange --tag 7" + venue.as("alice"));
+            final Path backup = venue.copy("backup");
+            venue.ok("funding destination remove USD thief" + venue.as("alice"));
+            venue.ok("funding destination remove USD exchange --tag 7" + venue.as("alice"));
+            for (final String status : List.of("1 SUSPENDED", "1 VERIFIED", "2 SUSPENDED"))
+            {
+                venue.ok("account status " + status + " --why lost");
+            }
+            assertEquals(1, venue.run("staff two-person on --why lost" + venue.as("olga")).status());
+            venue.ok("staff two-person on --why lost" + venue.as("otto"));
+            venue.restore(backup, "--closed");
+            final String lost = "lost --from " + dir.resolve("lost0");
+
+            assertEquals(List.of("remove the USD destination thief of alice",
+                "remove the USD destination exchange 7 of alice", "suspend account 2", "turn two-person control on"),
+                column(venue, lost, "action"));
+            final Run first = venue.run(lost + " --repeat --why restore" + venue.as("olga"));
+            assertTrue(first.status() == 1 && first.out().contains("./gavel proposal confirm"), first::toString);
+            assertEquals(List.of("not needed", "not needed", "not needed", "repeated"),
+                column(venue, lost + " --repeat --why restore" + venue.as("otto"), "result"));
+
+            assertFalse(venue.ok("funding destination list" + venue.as("alice")).matches("(?s).*(thief|exchange).*"));
+            assertTrue(venue.ok("account show 2").contains("SUSPENDED"));
+            assertTrue(venue.run("open --why alone" + venue.as("olga")).err().contains("second person"));
+        }
+    }
+
     private String addKey(final RestoredVenue venue) throws Exception
     {
         final byte[] encoded = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPublic().getEncoded();
         final Path pem = Files.writeString(dir.resolve("key.pem"), "-----BEGIN PUBLIC KEY-----\n" +
             Base64.getEncoder().encodeToString(encoded) + "\n-----END PUBLIC KEY-----\n");
 
-        return venue.run("key new --for alice --json --ed25519 " + pem).json().path("apiKey").asText();
+        return venue.run("key new --for alice --withdraw --json --ed25519 " + pem).json().path("apiKey").asText();
     }
 
     private static List<String> column(final RestoredVenue venue, final String line, final String field)

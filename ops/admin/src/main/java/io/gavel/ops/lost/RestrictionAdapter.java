@@ -1,8 +1,11 @@
 package io.gavel.ops.lost;
 
 import io.gavel.ops.lost.Restriction.Kind;
+import io.gavel.schema.AccountStatus;
+import io.gavel.schema.AccountStatusChangedDecoder;
 import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.ApiKeyRevokedDecoder;
+import io.gavel.schema.DestinationChangedDecoder;
 import io.gavel.schema.HaltDecoder;
 import io.gavel.schema.KillSwitchSetDecoder;
 import io.gavel.schema.LogonSetDecoder;
@@ -16,6 +19,7 @@ import io.gavel.schema.SetFactorDecoder;
 import io.gavel.schema.StaffDemandSetDecoder;
 import io.gavel.schema.TradingPhase;
 import io.gavel.schema.TradingPhaseChangedDecoder;
+import io.gavel.schema.TwoPersonControlSetDecoder;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.EventStream;
 import org.agrona.DirectBuffer;
@@ -88,6 +92,12 @@ public final class RestrictionAdapter implements EventStream.EventConsumer
                 new ParticipantEnabledDecoder().wrapAndApplyHeader(buffer, offset, header).participantId(), false);
             case StaffDemandSetDecoder.TEMPLATE_ID -> add(Kind.STAFF_DEMAND, "",
                 new StaffDemandSetDecoder().wrapAndApplyHeader(buffer, offset, header).demanded() != 0);
+            case TwoPersonControlSetDecoder.TEMPLATE_ID -> add(Kind.TWO_PERSON_CONTROL, "",
+                new TwoPersonControlSetDecoder().wrapAndApplyHeader(buffer, offset, header).on() != 0);
+            case AccountStatusChangedDecoder.TEMPLATE_ID ->
+                onAccount(new AccountStatusChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case DestinationChangedDecoder.TEMPLATE_ID ->
+                onDestination(new DestinationChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
             default ->
             {
                 // It restricts nobody.
@@ -135,6 +145,21 @@ public final class RestrictionAdapter implements EventStream.EventConsumer
         {
             add(Kind.FACTOR_RESET, event.participantId(), true);
         }
+    }
+
+    // Only a verified account trades and withdraws again, so no other status ends a suspension.
+    private void onAccount(final AccountStatusChangedDecoder event)
+    {
+        if (event.status() == AccountStatus.SUSPENDED || event.status() == AccountStatus.VERIFIED)
+        {
+            add(Kind.SUSPENDED, event.accountId(), event.status() == AccountStatus.SUSPENDED);
+        }
+    }
+
+    private void onDestination(final DestinationChangedDecoder event)
+    {
+        final String target = event.participantId() + " " + event.assetId() + " " + event.address() + " " + event.tag();
+        add(Kind.REMOVED_DESTINATION, target.strip(), event.registered() == 0);
     }
 
     private void add(final Kind kind, final Object target, final boolean isImposed)
