@@ -3,6 +3,7 @@ package io.gavel.ops.apply;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
+import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.capacity.NodeCapacity;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
@@ -78,6 +79,7 @@ public final class ApplyCommand extends VenueCommand
                 plan.mistakes().stream().limit(isDryRun ? Long.MAX_VALUE : SHOWN_MAX).forEach(output::progress);
             }
             plan.refuseMistakes();
+            refuseBalancesUnderControl(plan, client);
             if (plan.size() > 0)
             {
                 requireRoom(plan);
@@ -92,6 +94,18 @@ public final class ApplyCommand extends VenueCommand
             output.print(document(plan), plan.size() == 0 ? "nothing to do" :
                 isDryRun ? plan.summary() + " planned, and none made" : plan.summary() + " made");
             return 0;
+        }
+    }
+
+    // Only the plan that opens an account pays into it. So no later run would make up for a proposal that is missing.
+    private static void refuseBalancesUnderControl(final Plan plan, final GavelClient client)
+        throws InterruptedException
+    {
+        if (plan.steps().containsKey(Step.Stage.BALANCES) && ProposalChanges.isControlOn(client))
+        {
+            throw new CommandFailure("under two-person control, apply pays no opening balances: take those of new " +
+                "accounts out of the file, and book each by ./gavel funding deposit or ./gavel account deposit; " +
+                "nothing was changed");
         }
     }
 

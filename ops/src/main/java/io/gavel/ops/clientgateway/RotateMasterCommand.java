@@ -10,6 +10,7 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.cli.WaitingChanges;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.schema.KeyKind;
 import io.gavel.schema.RejectReason;
@@ -49,6 +50,7 @@ final class RotateMasterCommand extends OperatorCommand
 
     private final Set<String> unopened = new TreeSet<>();
     private MasterKey masterKey;
+    private WaitingChanges proposed;
     private int opened;
 
     @Override
@@ -82,6 +84,7 @@ final class RotateMasterCommand extends OperatorCommand
     protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
         int resealed = 0;
+        proposed = new WaitingChanges();
         // Traders go on making keys. Only a pass that finds nothing to do shows that none was missed.
         for (int pass = 1, count; (count = resealAll(client, operator)) > 0; pass++)
         {
@@ -111,11 +114,12 @@ final class RotateMasterCommand extends OperatorCommand
         opened = 0;
         unopened.clear();
         List<ApiKey> page = VenueOptions.await(client.apiKeysAfter("", PAGE_KEYS));
-        while (!page.isEmpty())
+        while (!page.isEmpty() && !proposed.isFull())
         {
             count += reseal(page, operator);
             page = VenueOptions.await(client.apiKeysAfter(page.get(page.size() - 1).keyId(), PAGE_KEYS));
         }
+        proposed.requireNone("All keys go on working as long as the gateways have both master keys");
         return count;
     }
 
@@ -128,8 +132,9 @@ final class RotateMasterCommand extends OperatorCommand
             if (!Arrays.equals(credential, key.credential()))
             {
                 final CompletableFuture<AdminReport> answer = operator.resealApiKey(key, credential);
-                // Revoked meanwhile, or sealed by another run of this command.
-                if (VenueOptions.await(answer).rejectReason() != RejectReason.ALREADY_SO)
+                final AdminReport report = VenueOptions.await(answer);
+                // ALREADY_SO: revoked meanwhile, or sealed by another run of this command.
+                if (!proposed.add(report) && report.rejectReason() != RejectReason.ALREADY_SO)
                 {
                     AdminReports.resultOf(answer);
                     count++;

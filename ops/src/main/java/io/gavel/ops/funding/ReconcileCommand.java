@@ -12,6 +12,7 @@ import io.gavel.client.PaymentPage;
 import io.gavel.ops.action.FundingChanges;
 import io.gavel.ops.action.FundingTexts;
 import io.gavel.ops.action.PaymentList;
+import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
@@ -21,6 +22,7 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.Rejections;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.cli.WaitingChanges;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
@@ -74,6 +76,8 @@ final class ReconcileCommand extends OperatorCommand
         "or --custodian, an operator ends the wait for everybody.")
     private boolean ends;
 
+    private WaitingChanges proposed;
+
     @Override
     protected void check()
     {
@@ -101,15 +105,8 @@ final class ReconcileCommand extends OperatorCommand
         requireBehaviour(client, funded, rows);
         final FundingDesk desk = (isOwn ? client.funding().forStaff() :
             FundingCommand.standingInFor(client, custodian, output).apply(client.funding())).because(operator.why());
-        final List<Long> left = new ArrayList<>();
-        for (final CustodianList.Row row : rows)
-        {
-            if (!book(desk, row))
-            {
-                left.add(row.line());
-            }
-        }
-        Collections.sort(left);
+        final boolean takesTwo = sender.role() != Role.CUSTODIAN && ProposalChanges.isControlOn(client);
+        final List<Long> left = bookAll(desk, takesTwo ? new BookedRows(desk).without(rows) : rows);
         final PaymentPage unpaid = PaymentList.read(cursor -> desk.open(PaymentKind.WITHDRAWAL, symbol, cursor), 0,
             payment -> payment.status() != PaymentStatus.TAKEN, SHOWN_MAX);
         if (ends)
@@ -131,6 +128,23 @@ final class ReconcileCommand extends OperatorCommand
         {
             throw new CommandFailure(file + " is not booked in full: give it again once the lost action is repeated");
         }
+    }
+
+    /** Gives the lines of the rows that follow a lost action. */
+    private List<Long> bookAll(final FundingDesk desk, final List<CustodianList.Row> rows) throws InterruptedException
+    {
+        final List<Long> left = new ArrayList<>();
+        proposed = new WaitingChanges();
+        for (final CustodianList.Row row : rows)
+        {
+            if (!proposed.isFull() && !book(desk, row))
+            {
+                left.add(row.line());
+            }
+        }
+        proposed.requireNone("No wait was ended");
+        Collections.sort(left);
+        return left;
     }
 
     private void requireBehaviour(
@@ -246,6 +260,10 @@ final class ReconcileCommand extends OperatorCommand
         final AdminReport report = VenueOptions.await(it.kind() == PaymentKind.DEPOSIT ?
             desk.reportDeposit(it.reference(), it.accountId(), symbol, it.amount(), it.status()) :
             desk.restate(it, it.status(), it.reference()));
+        if (proposed.add(report))
+        {
+            return true;
+        }
         if (report.isRejected() && report.rejectReason() != RejectReason.NOT_RECONCILED)
         {
             final String cause = switch (report.rejectReason())

@@ -2,6 +2,7 @@ package io.gavel.ops.clientgateway;
 
 import io.gavel.client.ApiKey;
 import io.gavel.ops.Run;
+import io.gavel.schema.Role;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.SigningClient;
 import io.gavel.trading.TradedVenue;
@@ -102,6 +103,33 @@ class MasterKeyTest
             traders.forEach(trader -> assertEquals(200, ask(gateway, trader).status()));
         }
         assertEquals(1, serve(OLD).status());
+    }
+
+    @Test
+    void shouldProposeAllKeysInOneRunUnderTwoPersonControl() throws IOException
+    {
+        final List<Trader> traders = List.of(alice, venue.trader());
+        final String rotate = "key rotate-master --why test --to " + file("new", NEW) + " --from " + file("old", OLD);
+        final String password = " --password-file " + file("person", "secret") + " --participant ";
+        for (final String name : List.of("olga", "otto"))
+        {
+            done(venue.operator().addParticipant(name, "secret".toCharArray(), Role.OPERATOR));
+        }
+        try (ClientGateway gateway =
+            venue.launch(settings -> settings.masterKey = new MasterKey(NEW).after(new MasterKey(OLD))))
+        {
+            run(gateway, "staff two-person on --why test" + password + "olga");
+            assertEquals(0, run(gateway, "staff two-person on --why test" + password + "otto").status());
+
+            final Run first = run(gateway, rotate + password + "olga");
+            assertEquals(1, first.status());
+            assertTrue(first.err().matches("(?s).*in this order: \\d+ \\d+,.*"), first::toString);
+            traders.forEach(trader -> assertEquals(200, ask(gateway, trader).status()));
+
+            // The same command of a second person confirms them.
+            assertTrue(run(gateway, rotate + password + "otto").out().contains("resealed 2;"));
+            assertTrue(run(gateway, rotate + password + "olga").out().contains("resealed 0;"));
+        }
     }
 
     private static SigningClient.Answer ask(final ClientGateway gateway, final Trader trader)

@@ -20,6 +20,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import static io.gavel.ops.cli.VenueOptions.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -32,6 +34,7 @@ class TwoPersonCommandsTest
 {
     private static final String PASSWORD = TestCluster.OPERATOR_PASSWORD;
     private static final Pattern PROPOSAL = Pattern.compile("proposal confirm (\\d+)");
+    private static final Pattern PROPOSALS = Pattern.compile("in this order: ([\\d ]+),");
     private static final String ALERT = "exempted a logon";
 
     @TempDir
@@ -78,6 +81,73 @@ class TwoPersonCommandsTest
             " --why rested"));
         assertSays("nothing waits", run("otto", "proposal list"));
         assertFalse(status().contains(ALERT));
+    }
+
+    @Test
+    void shouldApplyAFileInRoundsOfProposals() throws Exception
+    {
+        launchUnderControl();
+        final String market = """
+            participants: [{name: bob}, {name: cleo}]
+            accounts: [{name: bob, status: PENDING}, {name: cleo}]
+            feeAccount: cleo
+            funding: [{asset: USD, custodian: bank}]
+            """;
+        final Path file = dir.resolve("market.yaml");
+        final String apply = "apply " + file + " --why growth";
+        Files.writeString(file, market + "openingBalances: [{account: bob, asset: USD, amount: 5}]");
+        assertSays("pays no opening balances", run("olga", apply));
+        assertSays("nothing waits", run("otto", "proposal list"));
+
+        Files.writeString(file, market);
+        assertEquals(2, confirmAll(run("olga", apply)));
+        final Run second = run("olga", apply);
+        // No account is left open for trading while fees and terms wait.
+        assertSays("PENDING", run("otto", "account show 2"));
+        assertEquals(2, confirmAll(second));
+
+        assertSays("nothing to do", run("olga", apply));
+    }
+
+    @Test
+    void shouldReconcileAListThatIsLongerThanOnePersonsProposals() throws Exception
+    {
+        launchUnderControl();
+        confirm("USD", proposed("olga", "funding set USD --custodian bank --why bank"));
+        final Path list = Files.writeString(dir.resolve("list.csv"), IntStream.rangeClosed(1, 34)
+            .mapToObj(n -> "CREDITED,1,10,wire-" + n)
+            .collect(Collectors.joining("\n", "status,account,amount,reference\n", "\n")));
+        final String reconcile = "funding reconcile USD " + list + " --own --why restore";
+
+        final Run first = run("olga", reconcile);
+        assertSays("no room for further proposals", first);
+        assertEquals(32, confirmAll(first));
+        assertEquals(2, confirmAll(run("olga", reconcile)));
+
+        assertSays("the venue has the 34 payments", run("olga", reconcile));
+        assertSays("340.00", run("otto", "account show 1"));
+        Files.writeString(list, "status,account,amount,reference\nCREDITED,1,11,wire-1\n");
+        assertSays("must confirm the proposal", run("olga", reconcile));
+    }
+
+    private void launchUnderControl() throws Exception
+    {
+        launch();
+        confirm("two", proposed("olga", "staff two-person on --why live"));
+    }
+
+    /** Confirms the proposals that a run has named, and gives their number. */
+    private int confirmAll(final Run run) throws IOException
+    {
+        final Matcher named = PROPOSALS.matcher(run.err());
+        assertTrue(run.status() == 1 && named.find(), run::toString);
+        final String[] ids = named.group(1).split(" ");
+        for (final String id : ids)
+        {
+            assertSays("is carried out", run("otto", "proposal confirm " + id + " --why checked"));
+        }
+
+        return ids.length;
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.gavel.ops.apply.Step.Stage;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
+import io.gavel.ops.cli.WaitingChanges;
 import io.gavel.ops.yaml.Entry;
 import io.gavel.ops.yaml.Mistake;
 import io.gavel.venue.Feature;
@@ -44,6 +45,7 @@ public final class Plan
     private final List<String> mistakes = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final Map<String, Entry> seen = new HashMap<>();
+    private final WaitingChanges proposed = new WaitingChanges();
     private final Path fixDirectory;
     private int behaviour;
     private int done;
@@ -232,7 +234,8 @@ public final class Plan
      * Makes the changes, with many commands under way at a time.
      *
      * @throws Mistake        where the file has one, before anything is changed.
-     * @throws CommandFailure where the venue refuses a change. Those that were sent by then stay.
+     * @throws CommandFailure where the venue refuses a change, or keeps some for a second person. Those that were
+     *                        sent by then stay.
      */
     public void run(final GavelOperator operator) throws IOException, InterruptedException
     {
@@ -242,10 +245,16 @@ public final class Plan
             throw new CommandFailure("no permission to write to " + fixDirectory + "; nothing was changed");
         }
         passwords.write();
-        for (final List<Step> stage : steps.values())
+        for (final Map.Entry<Stage, List<Step>> stage : steps.entrySet())
         {
-            run(new ArrayDeque<>(stage), operator);
+            final int doneBefore = done;
+            run(new ArrayDeque<>(stage.getValue()), operator);
+            if (stage.getKey().isNeededLater() && done - doneBefore < stage.getValue().size())
+            {
+                break;
+            }
         }
+        proposed.requireNone("Of " + summary() + " " + done + " are made");
     }
 
     private void run(final Queue<Step> waiting, final GavelOperator operator) throws InterruptedException
@@ -262,9 +271,8 @@ public final class Plan
                     step.begin(operator);
                     sent.add(step);
                 }
-                else
+                else if (step.finish(proposed))
                 {
-                    step.finish();
                     done++;
                 }
             }

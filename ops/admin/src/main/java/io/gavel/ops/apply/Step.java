@@ -3,6 +3,8 @@ package io.gavel.ops.apply;
 import io.gavel.client.AdminReport;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.cli.WaitingChanges;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +39,12 @@ final class Step
         Stage(final String noun)
         {
             this.noun = noun;
+        }
+
+        /** Whether later stages need what it makes, so that they can't begin while a change of it is a proposal. */
+        boolean isNeededLater()
+        {
+            return this == PARTICIPANTS || this == ROLES;
         }
     }
 
@@ -88,12 +96,22 @@ final class Step
         answer = action.begin(operator);
     }
 
-    /** Waits for the venue's answer, and throws where it refused, or a restriction has missed a shard. */
-    void finish() throws InterruptedException
+    /**
+     * Waits for the venue's answer, and throws where it refused, or a restriction has missed a shard.
+     *
+     * @return false where the change waits for a second person.
+     */
+    boolean finish(final WaitingChanges proposed) throws InterruptedException
     {
-        if (answer != null)
+        if (answer == null)
         {
-            AdminReports.doneEverywhere(answer);
+            return true;
         }
+        if (proposed.add(VenueOptions.await(answer)))
+        {
+            return false;
+        }
+        AdminReports.doneEverywhere(answer);
+        return true;
     }
 }
