@@ -55,7 +55,8 @@ public final class ProposalChanges
             throw new CommandFailure("under two-person control the couriers between shards must log on as '" +
                 StaffLogons.COURIER + "', an enabled operator without a second factor, and the venue has none. Add " +
                 "it by ./gavel participant add " + StaffLogons.COURIER + " --role OPERATOR, keep its password only " +
-                "on the couriers' machines, and start each courier with --participant " + StaffLogons.COURIER);
+                "on the couriers' machines, and start each courier with --participant " + StaffLogons.COURIER +
+                ". If staff need second factors, exempt it by ./gavel staff logon " + StaffLogons.COURIER + " SERVICE");
         }
     }
 
