@@ -5,6 +5,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.Participant;
 import io.gavel.client.Staff;
 import io.gavel.client.StaffLogon;
+import io.gavel.engine.participant.StaffLogons;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.HostPlan;
 import io.gavel.ops.venue.VenueFile;
@@ -26,6 +27,7 @@ record GoLivePeople(GavelClient client, List<HostPlan> hosts)
     private static final String FACTORS = "second factors";
     private static final String CONTROL = "two people";
     private static final String WHY = " --why \"going live\"";
+    private static final List<String> OF_PROGRAMS = List.of(VenueFile.OPERATOR, StaffLogons.COURIER);
     // With two, one who has lost his password or his factor can't be reset.
     private static final int OPERATORS_MIN = 3;
 
@@ -94,10 +96,9 @@ record GoLivePeople(GavelClient client, List<HostPlan> hosts)
                 "./gavel participant add sealed --role OPERATOR");
             steps.add("./gavel staff logon sealed EMERGENCY" + WHY);
         }
-        if (logons.stream().anyMatch(GoLivePeople::isSharedPerson))
-        {
-            steps.add("The venue's programs log on as operator: ./gavel staff logon operator SERVICE" + WHY);
-        }
+        logons.stream().filter(logon -> OF_PROGRAMS.contains(logon.name()) && lacksFactor(logon))
+            .forEach(logon -> steps.add("The venue's programs log on as " + logon.name() + ": ./gavel staff logon " +
+            logon.name() + " SERVICE" + WHY));
         final List<String> unenrolled =
             people(logons).filter(GoLivePeople::lacksFactor).map(StaffLogon::name).toList();
         if (!unenrolled.isEmpty() || people(logons).count() < OPERATORS_MIN)
@@ -153,18 +154,13 @@ record GoLivePeople(GavelClient client, List<HostPlan> hosts)
     /** Those whose logon is theirs alone. */
     private static Stream<StaffLogon> people(final List<StaffLogon> logons)
     {
-        return logons.stream().filter(logon -> !VenueFile.OPERATOR.equals(logon.name()))
+        return logons.stream().filter(logon -> !OF_PROGRAMS.contains(logon.name()))
             .filter(logon -> logon.kind() == LogonKind.PERSON || logon.kind() == LogonKind.PROVIDER);
     }
 
     private static boolean lacksFactor(final StaffLogon logon)
     {
         return logon.kind() == LogonKind.PERSON && logon.factorId() == 0;
-    }
-
-    private static boolean isSharedPerson(final StaffLogon logon)
-    {
-        return VenueFile.OPERATOR.equals(logon.name()) && lacksFactor(logon);
     }
 
     private Finding control(final List<StaffLogon> logons) throws InterruptedException
