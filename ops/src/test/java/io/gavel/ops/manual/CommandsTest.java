@@ -65,7 +65,8 @@ class CommandsTest
             Set.of("start.md", "tutorial.md", "operating/backup.md", "operating/fix-member.md", "operating/market.md",
                 "operating/access.md", "operating/capacity.md", "operating/command-line.md", "operating/compliance.md",
                 "operating/corporate-actions.md", "operating/market-file.md", "operating/reports.md",
-                "operating/symbols.md", "operating/monitor.md", "operating/retention.md", "operating/funding.md"),
+                "operating/symbols.md", "operating/monitor.md", "operating/retention.md", "operating/funding.md",
+                "operating/repair.md"),
             withSamples, "let SamplesTest or WalkTest follow a new page, and name it here");
     }
 

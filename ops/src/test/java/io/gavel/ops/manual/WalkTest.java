@@ -96,7 +96,9 @@ class WalkTest
         final String restored = reader.follow(reader.take("./gavel restore"));
         up();
         assertEquals(businessHash(restored), businessHash(reader.follow(reader.take("./gavel hash"))));
+        reader.finishPage();
 
+        reader.open("operating/repair.md");
         reader.followUntil("./gavel rebuild-node");
         awaitLine("up", "node1 stays down");
         reader.finishPage();
