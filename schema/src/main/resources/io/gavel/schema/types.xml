@@ -251,130 +251,130 @@
     </enum>
     <enum name="RejectReason" encodingType="uint16" description="In the order of the checks: the first that fails wins">
         <validValue name="NONE">0</validValue>
-        <validValue name="MALFORMED_COMMAND" description="The message is not one of the venue's, or has the wrong length. The node counts it, and answers it where it can. Or an order's parties are not as the schema describes them.">1</validValue>
-        <validValue name="UNSUPPORTED_VERSION" description="The venue does not know this version of the schemas.">2</validValue>
+        <validValue name="MALFORMED_COMMAND" description="The message is not one of the venue's commands, or has the wrong length. The node counts such messages, and answers them where it can. An order also gets this reason if its parties are not encoded as the schema describes.">1</validValue>
+        <validValue name="UNSUPPORTED_VERSION" description="The message has a version of the schemas that the venue does not know.">2</validValue>
         <validValue name="UNKNOWN_PARTICIPANT" description="The session's participant, or the one that a command names, does not exist.">3</validValue>
-        <validValue name="NOT_RESUMED" description="The session has not resumed a connection.">4</validValue>
-        <validValue name="SESSION_FENCED" description="A newer session has resumed the connection.">5</validValue>
-        <validValue name="INVALID_CONNECTION" description="The connection id is not 0 to 15, or is not the session's own.">6</validValue>
-        <validValue name="CLIENT_SEQ_TOO_OLD" description="The clientSeq is older than the connection's last 1,024 commands.">7</validValue>
-        <validValue name="CLIENT_SEQ_GAP" description="The clientSeq is above the next one. The answer says which is expected.">8</validValue>
-        <validValue name="NOT_PERMITTED" description="The sender's role may not send this, or not for this participant.">9</validValue>
-        <validValue name="INVALID_CL_ORD_ID" description="The clOrdId is not 1 to 36 printable ASCII characters without spaces, or begins with 'exitOf:'. A replace may leave it empty.">20</validValue>
-        <validValue name="DUPLICATE_CL_ORD_ID" description="The participant has used the clOrdId today, or an open order has it.">21</validValue>
+        <validValue name="NOT_RESUMED" description="The session has sent a command before it has resumed one of the participant's connections, which every session must do first.">4</validValue>
+        <validValue name="SESSION_FENCED" description="A newer session has taken this session's connection over.">5</validValue>
+        <validValue name="INVALID_CONNECTION" description="The connection id is not 0 to 15, or is not that of the connection which this session uses.">6</validValue>
+        <validValue name="CLIENT_SEQ_TOO_OLD" description="The command's sequence number, clientSeq, is older than the connection's last 1,024 commands, so the venue no longer has its answer.">7</validValue>
+        <validValue name="CLIENT_SEQ_GAP" description="The command's sequence number, clientSeq, is higher than the next one that the venue expects on this connection. The answer says which number is expected.">8</validValue>
+        <validValue name="NOT_PERMITTED" description="The sender's role may not send this command, or may not send it for this participant.">9</validValue>
+        <validValue name="INVALID_CL_ORD_ID" description="The client order id is not 1 to 36 printable ASCII characters without spaces, or it begins with 'exitOf:'. Only a replace may leave it empty.">20</validValue>
+        <validValue name="DUPLICATE_CL_ORD_ID" description="The participant has already used this client order id today, or one of its open orders has it.">21</validValue>
         <validValue name="UNKNOWN_INSTRUMENT" description="No instrument has this id.">22</validValue>
         <validValue name="INSTRUMENT_DELISTED" description="The instrument is delisted.">130</validValue>
-        <validValue name="INSTRUMENT_CHANGED" description="The symbol has another instrument id, tick or lot than the command counts in. Or a replace or a correction does not say what it counts in, where that is in doubt. Or a replace names another symbol than its order has.">131</validValue>
+        <validValue name="INSTRUMENT_CHANGED" description="The instrument's id, tick or lot has changed, and the command still uses the old one. Or a replace or a correction does not say which tick and lot it uses, although that is in doubt. Or a replace names a different symbol than its order has.">131</validValue>
         <validValue name="UNKNOWN_ACCOUNT" description="No account has this id.">23</validValue>
         <validValue name="ACCOUNT_NOT_OWNED" description="The account belongs to another participant.">24</validValue>
-        <validValue name="CORPORATE_ACTION_MISSED" description="The order names the newest corporate action that its sender knows. A newer one was for one of its assets, or freed the symbol that the asset has now. Or a payment counts, or may count, in the shares before an action.">136</validValue>
+        <validValue name="CORPORATE_ACTION_MISSED" description="The order names the newest corporate action that its sender knows, but there is a newer one. That action concerned one of the order's assets, or freed the symbol that the asset has now. A payment gets this reason if its amount counts, or may count, in the shares as they were before an action.">136</validValue>
         <validValue name="UNKNOWN_ORDER" description="The participant has no such open order.">25</validValue>
-        <validValue name="INVALID_SIDE" description="The side is not a value of the schema, and the report has the null value for it. Or a buy has the mark of a sale.">26</validValue>
-        <validValue name="INVALID_ORD_TYPE" description="The order type is not a value of the schema, is ONE_CANCELS_OTHER with a bracket, or is a buy stop without a limit that has fundsRequired.">27</validValue>
-        <validValue name="INVALID_TIME_IN_FORCE" description="It is not a value of the schema; a stop is for an auction only; or ONE_CANCELS_OTHER is not DAY, GTC or GTD.">28</validValue>
-        <validValue name="INVALID_PRICE" description="A limit or stopLimitTicks is not 1 to 2^40 - 1; an order without a limit has a price; a limit does not fit its bracket; or a split would take a price or a volume out of its range.">29</validValue>
-        <validValue name="INVALID_QUANTITY" description="The quantity, or what an amount comes to, is not 1 to 1,000,000,000; it stands beside an amount; or a correction raises it.">30</validValue>
-        <validValue name="QUANTITY_NOT_ABOVE_FILLED" description="The new total of a replace is not above what is filled.">31</validValue>
-        <validValue name="NOTIONAL_OVERFLOW" description="Price times quantity, with the highest fee, does not fit in 63 bits, alone or with what else is open.">32</validValue>
-        <validValue name="INSUFFICIENT_BALANCE" description="Less of the asset is available than would be held, moved or given back. Or it would leave a trader who has a debt.">33</validValue>
-        <validValue name="ORDERS_FULL" description="The venue's capacity has no room for another order of this participant.">35</validValue>
-        <validValue name="PRICE_LEVELS_FULL" description="There is no room for another price level.">36</validValue>
-        <validValue name="TOO_MANY_OPEN_ORDERS" description="The participant has as many open orders as it may, and this one could rest.">37</validValue>
-        <validValue name="WATCHED_ORDERS_FULL" description="Before behaviour 13: the instrument, or the participant in it, has as many trailing stops and ONE_CANCELS_OTHER orders as it may.">39</validValue>
-        <validValue name="CL_ORD_IDS_FULL" description="The venue's capacity has no room for another clOrdId of this participant today.">38</validValue>
+        <validValue name="INVALID_SIDE" description="The side is neither buy nor sell, in which case the report has the null value as its side. Or a buy order has a mark that only a sale can have.">26</validValue>
+        <validValue name="INVALID_ORD_TYPE" description="The order type is unknown. Or a ONE_CANCELS_OTHER order has a bracket, or a buy stop without a limit price has the option fundsRequired.">27</validValue>
+        <validValue name="INVALID_TIME_IN_FORCE" description="The time in force is unknown. Or a stop order is limited to an auction, or a ONE_CANCELS_OTHER order is not DAY, GTC or GTD.">28</validValue>
+        <validValue name="INVALID_PRICE" description="The limit price, or stopLimitTicks, is not 1 to 2^40 - 1 ticks. Or an order of a type without a limit has a price, or the limit price does not fit the prices of the order's bracket. A split gets this reason if it would take a price or a volume out of its range.">29</validValue>
+        <validValue name="INVALID_QUANTITY" description="The order's quantity, or the quantity that its amount of money comes to, is not 1 to 1,000,000,000 lots. Or the order has both a quantity and an amount. Or the correction of a trade would raise the trade's quantity.">30</validValue>
+        <validValue name="QUANTITY_NOT_ABOVE_FILLED" description="The new total quantity that a replace gives is not more than the order has already filled.">31</validValue>
+        <validValue name="NOTIONAL_OVERFLOW" description="The order's price times its quantity, plus the highest fee, does not fit in 63 bits, either by itself or together with the other open orders.">32</validValue>
+        <validValue name="INSUFFICIENT_BALANCE" description="The account has less of the asset available than the command would reserve, move or give back. Or the command would take an asset out of the accounts of a trader who has a debt.">33</validValue>
+        <validValue name="ORDERS_FULL" description="The venue has no memory left for another open order of this participant.">35</validValue>
+        <validValue name="PRICE_LEVELS_FULL" description="The venue has no memory left for another price level in the order book.">36</validValue>
+        <validValue name="TOO_MANY_OPEN_ORDERS" description="The participant already has as many open orders as any participant may have, and this order could rest in the book.">37</validValue>
+        <validValue name="WATCHED_ORDERS_FULL" description="The instrument has as many trailing stops and ONE_CANCELS_OTHER orders as it may have, in all or of this participant. Only a venue that has not activated the newest rules gives this reason.">39</validValue>
+        <validValue name="CL_ORD_IDS_FULL" description="The venue has no memory left to remember another client order id of this participant today.">38</validValue>
         <validValue name="MARKET_KILLED" description="The market's kill switch is engaged, or the venue is closed after a restore.">70</validValue>
         <validValue name="PARTICIPANT_KILLED" description="The kill switch of the participant, or of the gateway that sends for it, is engaged.">71</validValue>
         <validValue name="ACCOUNT_KILLED" description="The account's kill switch is engaged.">72</validValue>
-        <validValue name="ACCOUNT_NOT_VERIFIED" description="The account's status is not VERIFIED. For the take of a withdrawal, it also means that the trader has a debt.">73</validValue>
-        <validValue name="RATE_EXCEEDED" description="The limit ORDER_RATE is reached. In a ResumeAck: the session has resumed more than 64 times at once, and then more than once a second.">74</validValue>
-        <validValue name="INVALID_STOP_PRICE" description="The stop price is not 1 to 2^40 - 1; is on an order that is no stop or waits no more; is not beyond the limit of ONE_CANCELS_OTHER; or does not fit its bracket. Or a trailing distance is out of range, given twice, or on an order that is no stop.">75</validValue>
-        <validValue name="INVALID_DISPLAY_QTY" description="The display quantity is below 0, above the quantity, or makes more than 1,000 peaks. Or the order may not rest, is ONE_CANCELS_OTHER, or is replaced and is no iceberg.">76</validValue>
-        <validValue name="INVALID_MIN_QTY" description="The minimum quantity is below 0 or above the quantity. Or the order is FOK, AT_THE_OPEN, AT_THE_CLOSE or ONE_CANCELS_OTHER.">77</validValue>
-        <validValue name="INVALID_EXPIRE_TIME" description="The expire time is not after now, or is on an order that is not GTD.">78</validValue>
-        <validValue name="INVALID_SELF_TRADE_PREVENTION" description="The instruction or its scope is not a value of the schema.">79</validValue>
-        <validValue name="INVALID_POST_ONLY" description="It is not a value of the schema. Or the order's type can't be post-only, it may not rest, or it has a minimum quantity.">80</validValue>
-        <validValue name="INVALID_FOR_PHASE" description="The instrument's phase does not take such an order.">81</validValue>
+        <validValue name="ACCOUNT_NOT_VERIFIED" description="The account's status is not VERIFIED. A custodian that takes a withdrawal to pay it also gets this reason if the trader has a debt.">73</validValue>
+        <validValue name="RATE_EXCEEDED" description="The orders come faster than the limit ORDER_RATE allows. In a ResumeAck, it means that the session resumes its connection too often: it may do so 64 times at once, and after that once a second.">74</validValue>
+        <validValue name="INVALID_STOP_PRICE" description="The stop price is not 1 to 2^40 - 1 ticks, or is given for an order that is not a stop or has already triggered. Or it is not beyond the limit price of a ONE_CANCELS_OTHER order, or does not fit the prices of the order's bracket. Or a trailing distance is out of range, is given twice, or is given for an order that is not a stop.">75</validValue>
+        <validValue name="INVALID_DISPLAY_QTY" description="The display quantity of an iceberg order is below 0, is above the order's quantity, or would cut the order into more than 1,000 visible parts. Or the order can't be an iceberg, because it may not rest in the book or is ONE_CANCELS_OTHER. Or a replace gives a display quantity to an order that is not an iceberg.">76</validValue>
+        <validValue name="INVALID_MIN_QTY" description="The order's minimum quantity is below 0, or above its quantity. Or the order can't have a minimum quantity, because it is FOK, AT_THE_OPEN, AT_THE_CLOSE or ONE_CANCELS_OTHER.">77</validValue>
+        <validValue name="INVALID_EXPIRE_TIME" description="The order's expire time is not in the future, or the order has an expire time but is not GTD (good till date).">78</validValue>
+        <validValue name="INVALID_SELF_TRADE_PREVENTION" description="The order's instruction for preventing self-trades, or the scope of that instruction, is unknown.">79</validValue>
+        <validValue name="INVALID_POST_ONLY" description="The value for post-only is unknown. Or the order can't be post-only: its type does not allow that, it may not rest in the book, or it has a minimum quantity.">80</validValue>
+        <validValue name="INVALID_FOR_PHASE" description="The instrument's current trading phase does not accept this kind of order.">81</validValue>
         <validValue name="INSTRUMENT_HALTED" description="The instrument or the market is halted.">82</validValue>
-        <validValue name="MARKET_CLOSED" description="The instrument is in CLOSED or POST_CLOSE.">83</validValue>
-        <validValue name="NO_REFERENCE_PRICE" description="A market order for an auction, a trailing stop without a stop price, or a split without a price for fractions has no price to start from.">84</validValue>
-        <validValue name="PRICE_OUTSIDE_COLLAR" description="A limit is outside the static band.">85</validValue>
-        <validValue name="POST_ONLY_WOULD_TRADE" description="A post-only order would trade, and is not to be repriced or can't be.">86</validValue>
-        <validValue name="AMOUNT_TOO_SMALL" description="The amount buys or sells no lot at the prices in the book, or the book is empty.">96</validValue>
-        <validValue name="STOP_WOULD_TRIGGER" description="The order has stopMustWait, and the last trade has reached its stop price.">97</validValue>
-        <validValue name="RESTRICTED_INSTRUMENT" description="The limit RESTRICTED is set.">87</validValue>
+        <validValue name="MARKET_CLOSED" description="The instrument is in the trading phase CLOSED or POST_CLOSE.">83</validValue>
+        <validValue name="NO_REFERENCE_PRICE" description="The command needs a reference price, and the instrument has none. That concerns a market order for an auction, a trailing stop without a stop price, and a split without a price for fractions of shares.">84</validValue>
+        <validValue name="PRICE_OUTSIDE_COLLAR" description="The order's limit price is outside the instrument's static price band.">85</validValue>
+        <validValue name="POST_ONLY_WOULD_TRADE" description="A post-only order would trade at once. It did not ask to be repriced instead, or it can't be repriced.">86</validValue>
+        <validValue name="AMOUNT_TOO_SMALL" description="The order gives an amount of money instead of a quantity, and that amount is too small for one lot at the prices in the book. Or the book is empty.">96</validValue>
+        <validValue name="STOP_WOULD_TRIGGER" description="The stop order would trigger at once, because the last trade has reached its stop price, and its option stopMustWait forbids that.">97</validValue>
+        <validValue name="RESTRICTED_INSTRUMENT" description="The account or the participant may not trade this instrument, because the limit RESTRICTED is set.">87</validValue>
         <validValue name="ORDER_LOTS_LIMIT" description="The order exceeds the limit MAX_ORDER_LOTS.">88</validValue>
         <validValue name="ORDER_NOTIONAL_LIMIT" description="The order exceeds the limit MAX_ORDER_NOTIONAL.">89</validValue>
         <validValue name="DAY_LOTS_LIMIT" description="The order would exceed the limit MAX_DAY_LOTS.">90</validValue>
         <validValue name="DAY_NOTIONAL_LIMIT" description="The order would exceed the limit MAX_DAY_NOTIONAL or MAX_DAY_WORTH.">91</validValue>
         <validValue name="POSITION_LIMIT" description="The order would exceed the limit MAX_POSITION_LOTS.">92</validValue>
         <validValue name="OPEN_ORDERS_LIMIT" description="The order would exceed the limit MAX_OPEN_ORDERS or MAX_OPEN_WORTH.">93</validValue>
-        <validValue name="INVALID_TIMEOUT" description="A grace (5 s to 1 h), a dead man's timer (1 s to 1 h), a pass (up to 1 h) or an auction's length (up to a day) is neither 0 nor in its range.">94</validValue>
-        <validValue name="CANCEL_UNDER_WAY" description="The participant has a mass cancel under way, or the venue has too many. Or the order was cancelled while it waited for funds.">95</validValue>
-        <validValue name="INVALID_SYMBOL" description="The symbol is not 1 to 16 of A-Z, 0-9, '.', '-' and '/'. From behaviour 8 on, all but the first may also be one of $+=^#*!@%~, p, r, w, or a single space before a suffix. No digit may follow a tilde.">50</validValue>
-        <validValue name="DUPLICATE_SYMBOL" description="The symbol is taken. That of a delisted instrument which has traded is free only for the same two assets.">51</validValue>
-        <validValue name="UNKNOWN_ASSET" description="There is no such asset, or base and quote are the same.">52</validValue>
-        <validValue name="INVALID_TICK_SIZE" description="The tick size is not above 0. Or a tick of one lot is not worth a whole number of minor units, or overflows.">53</validValue>
-        <validValue name="INVALID_LOT_SIZE" description="The lot size is not 1 to 2^62.">54</validValue>
-        <validValue name="INVALID_NAME" description="The name is not 1 to 32 of a-z, A-Z, 0-9, '.', '_' and '-'.">55</validValue>
-        <validValue name="DUPLICATE_NAME" description="The name or the key's id is taken. Participants' names must differ by more than capitals.">56</validValue>
-        <validValue name="INVALID_CREDENTIAL" description="A password's iterations are not 4,096 to 10,000,000. Or an API key's kind or rights are not values of the schema. Or a person has changed since a console checked him.">57</validValue>
-        <validValue name="INVALID_ROLE" description="The role is not a value of the schema; an API key is for somebody whose role has none; the right to withdraw is for somebody who is no TRADER; or funding terms name somebody who is no CUSTODIAN. Or a kind of logon, a second factor, a pass or the demand on staff does not fit a participant.">58</validValue>
-        <validValue name="INVALID_AMOUNT" description="An adjustment is 0; a payment is not 1 to 2^62; a transfer is not above 0, or goes to its own account; a request key is below 0; a dividend or a price for fractions is out of range; or an order's amount is below 0, above 2^62, or not on a MARKET order.">59</validValue>
+        <validValue name="INVALID_TIMEOUT" description="A duration is neither 0 nor within its range. The range is 5 seconds to 1 hour for the grace time of cancel on disconnect, and 1 second to 1 hour for a dead man's timer. A pass of staff lasts up to 1 hour, and an auction up to a day.">94</validValue>
+        <validValue name="CANCEL_UNDER_WAY" description="A mass cancel of the participant is still under way, or the venue has too many mass cancels under way. With shards, it can also mean that the order was cancelled while it waited for funds.">95</validValue>
+        <validValue name="INVALID_SYMBOL" description="The symbol is not 1 to 16 characters out of A-Z, 0-9, '.', '-' and '/'. Each character but the first may also be one of $+=^#*!@%~, p, r, w, or a single space before a suffix. No digit may follow a tilde.">50</validValue>
+        <validValue name="DUPLICATE_SYMBOL" description="The symbol is already taken. If a delisted instrument has ever traded, its symbol can be used again only for the same two assets.">51</validValue>
+        <validValue name="UNKNOWN_ASSET" description="There is no such asset. Or a new instrument has the same asset as its base and its quote.">52</validValue>
+        <validValue name="INVALID_TICK_SIZE" description="The tick size is not above 0. Or the tick times the lot is not a whole number of the quote asset's minor units, or is too large to count.">53</validValue>
+        <validValue name="INVALID_LOT_SIZE" description="The lot size is not 1 to 2^62 minor units of the base asset.">54</validValue>
+        <validValue name="INVALID_NAME" description="The name is not 1 to 32 characters out of a-z, A-Z, 0-9, '.', '_' and '-'.">55</validValue>
+        <validValue name="DUPLICATE_NAME" description="The name, or the id of the API key, is already taken. Two participants' names must differ by more than upper and lower case.">56</validValue>
+        <validValue name="INVALID_CREDENTIAL" description="A password's hash does not have 4,096 to 10,000,000 iterations. Or an API key has an unknown kind or unknown rights. Or a person's logon has changed since a console checked it.">57</validValue>
+        <validValue name="INVALID_ROLE" description="The role is unknown, or the participant's role does not allow what the command sets. For example, his role has no API keys, he is to get the right to withdraw but is not a TRADER, or funding terms name him but he is not a CUSTODIAN. Or a kind of logon, a second factor, a pass, or the demand that staff use second factors does not fit the participant.">58</validValue>
+        <validValue name="INVALID_AMOUNT" description="An amount is out of its range. An adjustment must not be 0. A payment must be 1 to 2^62 minor units. A transfer must be above 0, and go to a different account. An order's amount must be 0 to 2^62, and only a MARKET order may have one. This reason is also given for a request key below 0, and for a dividend or a price for fractions of shares that is out of range.">59</validValue>
         <validValue name="BALANCE_OVERFLOW" description="All balances of the asset together would exceed 2^62 minor units.">60</validValue>
-        <validValue name="TOO_MANY" description="A table of the venue is at its bound: assets, instruments, participants, accounts, limits, balances, positions, API keys, corporate actions, payments or destinations.">61</validValue>
-        <validValue name="INVALID_DECIMALS" description="The decimals are not 0 to 12.">62</validValue>
-        <validValue name="INVALID_WHY" description="The reason of an admin command is not 1 to 64 bytes of printable UTF-8, or of ASCII before behaviour 5.">100</validValue>
-        <validValue name="UNKNOWN_TRADE" description="The trade is not among the last 262,144.">101</validValue>
-        <validValue name="TRADE_BUSTED" description="The trade is busted already.">102</validValue>
-        <validValue name="INVALID_CALENDAR" description="The times do not ascend within a day; weekdays, zone or offsets are missing; there are too many offsets or days; a half day does not fit; or a roll is at no time of day.">103</validValue>
-        <validValue name="INVALID_GROUP" description="The group is not 0 to 255.">104</validValue>
-        <validValue name="INVALID_PHASE" description="It is HALTED, VOLATILITY_AUCTION, or no phase.">105</validValue>
-        <validValue name="INVALID_COLLAR" description="A band is not 0 to 9,999; a dynamic band has no pause; the pause is above a day; or the reference is no price.">106</validValue>
-        <validValue name="INVALID_LIMIT" description="The type is unknown; the value is below -1; a worth is above 2^62; a rate or burst is not 1 to 1,000,000 (a rate of 0 stops orders); a rate or a number of orders is for one instrument; or RESTRICTED is above 1.">107</validValue>
-        <validValue name="INVALID_SCOPE" description="The scope is unknown. Or it is MARKET, for a limit or with an owner.">108</validValue>
-        <validValue name="INVALID_FEES" description="A rate or a rebate is not 0 to 100,000; a maker has both; or the class is not 0 to 63.">109</validValue>
-        <validValue name="NO_FEE_ACCOUNT" description="No account takes fees.">110</validValue>
-        <validValue name="INVALID_STATUS" description="The status is unknown. Or a new account is neither PENDING nor VERIFIED; an identity check would close an account or end its suspension; or a payment can't be reported with this status.">111</validValue>
-        <validValue name="ACCOUNT_NOT_EMPTY" description="The account to be closed has balances or debts, or takes fees.">112</validValue>
-        <validValue name="ACCOUNT_CLOSED" description="The account is closed, so nothing is booked on it.">113</validValue>
-        <validValue name="REQUEST_KEY_REUSED" description="The request key, or a withdrawal's client id, was used with other content. Or a trader is onboarded again with another API key.">114</validValue>
-        <validValue name="NOT_HALTED" description="The instrument, or the market, has no halt of its own.">115</validValue>
-        <validValue name="ALREADY_SO" description="Nothing would change. For RevokeApiKey: there is no such key, or it is not the sender's.">116</validValue>
-        <validValue name="BEHAVIOUR_NOT_NEXT" description="Versions are activated one after the other.">117</validValue>
-        <validValue name="BEHAVIOUR_NOT_KNOWN" description="The leader's build, or another node's as the command says, can't execute this version.">118</validValue>
-        <validValue name="PARTICIPANT_DISABLED" description="An API key is to be added for a participant who is disabled.">119</validValue>
-        <validValue name="LAST_OPERATOR" description="No other operator is enabled, not killed, and able to log on without a console. Or a demand on staff lacks an emergency logon or a console.">120</validValue>
-        <validValue name="DEADLINE_PASSED" description="The log's time is after the command's deadline.">121</validValue>
-        <validValue name="ORDER_MISMATCH" description="The order that a cancel names is not as the cancel describes it.">122</validValue>
-        <validValue name="DISK_FULL" description="The leader's disk is nearly full. Cancels and reductions still work.">123</validValue>
-        <validValue name="INVALID_CAPACITY" description="The capacity is more than the leader's heap holds, or is lowered below what the state needs.">124</validValue>
-        <validValue name="ASSET_IS_QUOTE" description="A corporate action is for an asset that a listed instrument is paid in.">132</validValue>
-        <validValue name="ACTION_UNDER_WAY" description="A corporate action has not ended. Until then its asset can't be moved or listed, no other action can begin, and behaviour 8 can't be activated. Or a split finds open payments or debts in its asset.">133</validValue>
-        <validValue name="INVALID_RATIO" description="The two numbers of a split are equal, or not 1 to 1,000,000.">134</validValue>
-        <validValue name="TRADE_BEFORE_SPLIT" description="The trade is older than a split of one of its assets.">135</validValue>
-        <validValue name="INVALID_OUTSIDE_ID" description="The outside id is not up to 64 printable ASCII characters without spaces.">137</validValue>
-        <validValue name="DUPLICATE_OUTSIDE_ID" description="Another asset has the outside id.">138</validValue>
-        <validValue name="NEEDS_FUNDS" description="Too little is available on this shard, and others may have more. The SDK and the gateways fetch it, and send the command again.">139</validValue>
+        <validValue name="TOO_MANY" description="The venue has as many as it can hold of what the command would add: assets, instruments, participants, accounts, limits, balances, positions, API keys, corporate actions, payments or destinations.">61</validValue>
+        <validValue name="INVALID_DECIMALS" description="The asset's number of decimals is not 0 to 12.">62</validValue>
+        <validValue name="INVALID_WHY" description="The reason that an admin command must give is not 1 to 64 bytes of printable UTF-8.">100</validValue>
+        <validValue name="UNKNOWN_TRADE" description="The trade is not among the last 262,144 trades, which are all that can be busted or corrected.">101</validValue>
+        <validValue name="TRADE_BUSTED" description="The trade has already been busted, that is, taken back by an operator.">102</validValue>
+        <validValue name="INVALID_CALENDAR" description="The calendar's times do not ascend within a day. Or it lacks its weekdays, time zone or UTC offsets, has too many offsets or special days, or has a half day that does not fit its times. Or the time for the day's roll is not a time of day.">103</validValue>
+        <validValue name="INVALID_GROUP" description="The number of the group of instruments is not 0 to 255.">104</validValue>
+        <validValue name="INVALID_PHASE" description="The phase is unknown, or is HALTED or VOLATILITY_AUCTION, which an operator can't set as a phase.">105</validValue>
+        <validValue name="INVALID_COLLAR" description="A price band is not 0 to 9,999 basis points. Or a dynamic band has no length for its pause, the pause is longer than a day, or the reference price is not a valid price.">106</validValue>
+        <validValue name="INVALID_LIMIT" description="The risk limit's type is unknown, or its value is out of range. No value may be below -1, a worth limit may be at most 2^62, and RESTRICTED at most 1. A rate and a burst must be 1 to 1,000,000, except that a rate of 0 stops all orders. A limit on the rate or the number of orders can't be set for a single instrument.">107</validValue>
+        <validValue name="INVALID_SCOPE" description="The command's scope, which says whom it applies to, is unknown. Or the scope is MARKET although the command sets a risk limit, or also names an account or a participant.">108</validValue>
+        <validValue name="INVALID_FEES" description="A fee rate or a rebate is not 0 to 100,000 millionths. Or makers would get both a fee and a rebate, or the fee class is not 0 to 63.">109</validValue>
+        <validValue name="NO_FEE_ACCOUNT" description="The venue has no account that receives fees. An operator must name one first.">110</validValue>
+        <validValue name="INVALID_STATUS" description="The status is unknown, or is not allowed here. A new account must be PENDING or VERIFIED. An identity check can't close an account or end its suspension. A payment can be reported only with certain statuses.">111</validValue>
+        <validValue name="ACCOUNT_NOT_EMPTY" description="The account can't be closed, because it has balances or debts, or is the account that receives the venue's fees.">112</validValue>
+        <validValue name="ACCOUNT_CLOSED" description="The account is closed, so nothing can be booked on it.">113</validValue>
+        <validValue name="REQUEST_KEY_REUSED" description="The request key, or a withdrawal's client id, was already used for a different request. Or a trader is signed up a second time, with a different API key.">114</validValue>
+        <validValue name="NOT_HALTED" description="The instrument or the market can't be resumed, because it has no halt of its own. An instrument that only the market's halt has stopped has none.">115</validValue>
+        <validValue name="ALREADY_SO" description="The command would change nothing. For RevokeApiKey, it means that there is no such key, or that the key is not the sender's.">116</validValue>
+        <validValue name="BEHAVIOUR_NOT_NEXT" description="The version of the rules that is to be activated is not the next one. Versions are activated one after the other.">117</validValue>
+        <validValue name="BEHAVIOUR_NOT_KNOWN" description="The version of the rules that is to be activated is too new for the leader's build, or for the build of another node that the command reports.">118</validValue>
+        <validValue name="PARTICIPANT_DISABLED" description="The participant is disabled, so it can't get a new API key.">119</validValue>
+        <validValue name="LAST_OPERATOR" description="The command would leave no operator who is enabled, is not stopped by a kill switch, and can log on without a console. Or second factors are to be demanded of staff, but the venue has no emergency logon or no console.">120</validValue>
+        <validValue name="DEADLINE_PASSED" description="The command reached the venue's log after its deadline.">121</validValue>
+        <validValue name="ORDER_MISMATCH" description="The cancel also gives details of its order, such as the account, the instrument or the side, and the order has different ones.">122</validValue>
+        <validValue name="DISK_FULL" description="The leader's disk is nearly full. You can still cancel orders, and lower their quantity.">123</validValue>
+        <validValue name="INVALID_CAPACITY" description="The new capacity is more than the leader's heap can hold, or less than the venue's state already needs.">124</validValue>
+        <validValue name="ASSET_IS_QUOTE" description="The asset can't have a corporate action, because a listed instrument is paid in it.">132</validValue>
+        <validValue name="ACTION_UNDER_WAY" description="A corporate action has not ended yet. Until it has, its asset can't be transferred or listed, and no other action can begin. A split also gets this reason if its asset has open payments or debts that are in its way. With shards, so does a change to an instrument that is moving to another shard.">133</validValue>
+        <validValue name="INVALID_RATIO" description="The two numbers of a split's ratio are equal, or one of them is not 1 to 1,000,000.">134</validValue>
+        <validValue name="TRADE_BEFORE_SPLIT" description="The trade can't be busted or corrected, because one of its assets has been split since.">135</validValue>
+        <validValue name="INVALID_OUTSIDE_ID" description="The asset's outside id, such as an ISIN, is longer than 64 characters, or is not printable ASCII without spaces.">137</validValue>
+        <validValue name="DUPLICATE_OUTSIDE_ID" description="Another asset already has this outside id, such as an ISIN.">138</validValue>
+        <validValue name="NEEDS_FUNDS" description="The account has too little available on this shard, but may have more on other shards. The SDK and the gateways then fetch the funds, and send the command again.">139</validValue>
         <validValue name="WRONG_SHARD" description="The instrument, the asset or the command belongs to another shard. Or the command needs a client that uses all shards.">140</validValue>
-        <validValue name="SHARD_NOT_READY" description="A shard is being filled, was restored and is not reconciled yet, or lacks too many changes of reference data. Or its funds are out of reach. Or it was away, and may have missed a stop.">141</validValue>
-        <validValue name="INVALID_SHARD" description="There is no such shard; a new one is not empty, has malformed members, or finds no free order slots; or a delivery is of a lost epoch.">142</validValue>
-        <validValue name="FUNDING_NOT_OFFERED" description="The asset has no funding terms, or they name no custodian.">143</validValue>
-        <validValue name="INVALID_FUNDING_TERMS" description="The minimum or the fee is not 0 to 2^60; a limit or the threshold is below -1; or the waiting time is not 0 to 365 days.">144</validValue>
-        <validValue name="INVALID_REFERENCE" description="A reference, a withdrawal's client id or an address is empty, or is not printable ASCII without spaces. The reference of an identity check has an @.">145</validValue>
-        <validValue name="REFERENCE_REUSED" description="The reference is that of a deposit with another account or amount, or the withdrawal was completed with another reference. Or a restated withdrawal has another address, tag, fee or client id.">146</validValue>
+        <validValue name="SHARD_NOT_READY" description="A shard that the command needs is not ready. It is new and still getting its reference data, was restored and is not yet reconciled, or lacks too many changes of reference data. Or it was away, and may have missed a halt or a kill switch. Or the needed funds are on a shard that is out of reach.">141</validValue>
+        <validValue name="INVALID_SHARD" description="There is no such shard. Or a shard that is to be added is not empty, has a malformed list of nodes, or finds no free range of order slots. Or a courier delivers something from a part of a shard's history that a restore has lost.">142</validValue>
+        <validValue name="FUNDING_NOT_OFFERED" description="The asset can't be deposited or withdrawn through a custodian: it has no funding terms, or they name no custodian.">143</validValue>
+        <validValue name="INVALID_FUNDING_TERMS" description="The minimum withdrawal or the fee is not 0 to 2^60 minor units. Or a daily limit or the threshold for approvals is below -1, or the waiting time is not 0 to 365 days.">144</validValue>
+        <validValue name="INVALID_REFERENCE" description="A payment's reference, a withdrawal's client id or an address is empty, or is not printable ASCII without spaces. Or the reference of an identity check contains an @.">145</validValue>
+        <validValue name="REFERENCE_REUSED" description="A deposit with a different account or amount already has this reference. Or the withdrawal was already completed with a different reference. Or a withdrawal that is reported again after a restore has a different address, tag, fee or client id.">146</validValue>
         <validValue name="NO_WITHDRAWAL_RIGHT" description="The API key that the command names is not the trader's, has expired, or lacks the right to withdraw.">147</validValue>
         <validValue name="UNKNOWN_DESTINATION" description="The trader has not registered this address and tag for the asset, or has removed it.">148</validValue>
-        <validValue name="DESTINATION_TOO_NEW" description="The asset's waiting time has not passed since the destination was registered.">149</validValue>
+        <validValue name="DESTINATION_TOO_NEW" description="The withdrawal's destination was registered too recently: the asset's waiting time for new destinations has not passed.">149</validValue>
         <validValue name="BELOW_MINIMUM" description="The withdrawal is smaller than the asset's minimum.">150</validValue>
-        <validValue name="WITHDRAWAL_DAY_LIMIT" description="The trader's withdrawals of the asset in this day of UTC would exceed its daily limit, or be more than 256.">151</validValue>
-        <validValue name="CUSTODIAN_DAY_LIMIT" description="What the custodian has credited in this day of UTC, or what it has taken and reversed, would exceed its daily amount.">152</validValue>
+        <validValue name="WITHDRAWAL_DAY_LIMIT" description="The trader's withdrawals of the asset in this day of UTC would exceed the asset's daily limit, or would be more than 256 in number.">151</validValue>
+        <validValue name="CUSTODIAN_DAY_LIMIT" description="The custodian would exceed its daily amount for this day of UTC. That amount bounds the deposits that it credits. Separately, it bounds the sum of the withdrawals that it takes and the deposits that it reverses.">152</validValue>
         <validValue name="UNKNOWN_PAYMENT" description="There is no such deposit or withdrawal, or the sender may not see it.">153</validValue>
-        <validValue name="WRONG_PAYMENT_STATUS" description="The payment can't get this status from the one that it has, or another custodian has taken it.">154</validValue>
-        <validValue name="NOT_RECONCILED" description="The venue was restored, and the asset's custodian or staff has not reconciled its payments yet. Or a payment follows a corporate action that the restore has lost.">155</validValue>
-        <validValue name="DEPOSIT_BEFORE_SPLIT" description="The deposit was credited before a split of its asset, and the venue has not activated behaviour 12.">156</validValue>
-        <validValue name="INVALID_FEE_TIERS" description="There are more than 16 tiers or 128 rows; a volume is not above 0; or the rows do not ascend by volume and class.">157</validValue>
-        <validValue name="INVALID_PARTIES" description="A short code or a mark in a FIX request is wrong. Or a term can't be required.">165</validValue>
-        <validValue name="PARTIES_REQUIRED" description="The order lacks its capacity, client, decision maker or executor, which the venue requires of this participant.">166</validValue>
-        <validValue name="INVALID_LEI" description="The LEI is not 20 capital letters or digits, or its check digits are wrong.">167</validValue>
+        <validValue name="WRONG_PAYMENT_STATUS" description="The payment can't go from its current status to the new one. Or a different custodian has already taken the withdrawal to pay it.">154</validValue>
+        <validValue name="NOT_RECONCILED" description="The venue was restored from a backup, and the asset's custodian or the venue's staff have not yet told it which payments they really made. Or a payment was made after a corporate action that the restore has lost.">155</validValue>
+        <validValue name="DEPOSIT_BEFORE_SPLIT" description="The deposit can't be reversed, because it was credited before a split of its asset. Only a venue that has not activated the newest rules gives this reason.">156</validValue>
+        <validValue name="INVALID_FEE_TIERS" description="There are more than 16 fee tiers, or more than 128 rows of rates. Or a tier's volume is not above 0, or the rows are not sorted by volume and fee class.">157</validValue>
+        <validValue name="INVALID_PARTIES" description="A FIX request has a wrong short code for one of the order's parties, or a wrong mark, such as that for a short sale. Or an operator requires something of orders other than their capacity, client, decision maker or executor.">165</validValue>
+        <validValue name="PARTIES_REQUIRED" description="The venue requires this participant's orders to name their trading capacity, client, decision maker or executor, and the order lacks one of those.">166</validValue>
+        <validValue name="INVALID_LEI" description="The legal entity identifier (LEI) is not 20 capital letters or digits, or its check digits are wrong.">167</validValue>
     </enum>
 </types>
