@@ -69,8 +69,8 @@ public final class DoctorCommand extends VenueCommand
 
         output.print(document(findings).put("ready", open == 0), text(findings) + (open == 0 ?
             "ready to go live: all " + findings.size() + " checks have passed" :
-            "not ready: " + open + " of " + findings.size() + " checks have not passed. Give the commands above the " +
-            "same --venue as this one, and run this again"));
+            "not ready: " + open + " of " + findings.size() + " checks have not passed. Mend them from the top, and " +
+            "run this again. The commands above, but for init and recover, need the same --venue as this one."));
         return open == 0 ? 0 : Errors.FAILED;
     }
 

@@ -42,7 +42,7 @@ record GoLive(VenueOptions venue, Output output, URI prometheus)
             findings.addAll(new GoLiveBackups(folder.orElseThrow(), hosts, Instant.now()).findings());
             findings.add(new GoLiveTls(hosts, file.certificates()).finding());
         }
-        findings.add(new GoLiveAlerts(prometheus, sample).finding());
+        findings.add(new GoLiveAlerts(prometheus, sample, hosts).finding());
         findings.addAll(people(sample, hosts));
         return findings;
     }

@@ -2,6 +2,7 @@ package io.gavel.ops.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.venue.HostPlan;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.watch.Sample;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -14,29 +15,35 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Follows an alert's way: Prometheus reads every node, has Gavel's rules, and tells an Alertmanager with a receiver.
+ * Follows an alert's way: Prometheus reads every process, has the rules, and tells an Alertmanager with a receiver.
  *
  * @param prometheus null where none was named.
  */
-record GoLiveAlerts(URI prometheus, Sample venue)
+record GoLiveAlerts(URI prometheus, Sample venue, List<HostPlan> hosts)
 {
     private static final String CHECK = "alerts";
     private static final String FILES = "ops/deploy/monitoring";
     private static final String ALERTMANAGER_MEND = "run Alertmanager (Debian: prometheus-alertmanager), and name it " +
         "under alerting in prometheus.yml, as in " + FILES + "/prometheus.yml";
+    private static final String METRICS_MEND = "On each host, let Prometheus reach the metrics: change 127.0.0.1 to " +
+        "the host's own address behind each --metrics-host in processes.yaml, and behind gavel.gateway.metrics.host " +
+        "in gateway.properties. Then restart ./gavel up there, one host at a time.";
 
     Finding finding() throws InterruptedException
     {
         if (prometheus == null)
         {
             return Finding.unseen(CHECK, "no Prometheus was named", String.join("\n",
-                "1. Copy prometheus.yml, alerts.yml and alertmanager.yml from " + FILES + " beside ./gavel.",
+                "1. Gavel's own folder has prometheus.yml, alerts.yml and alertmanager.yml in " + FILES +
+                ". Copy them to a machine that is none of the hosts.",
                 "2. Put these targets into prometheus.yml: " + String.join(", ", targets()),
                 "3. Put your mail server, pager or webhook into alertmanager.yml.",
-                "4. Run Prometheus and Alertmanager (Debian: prometheus, prometheus-alertmanager) on another machine.",
-                "5. Give this command --prometheus http://HOST:9090"));
+                "4. Run Prometheus and Alertmanager there (Debian: prometheus, prometheus-alertmanager).",
+                "5. " + METRICS_MEND,
+                "6. Give this command --prometheus http://HOST:9090"));
         }
         final Optional<JsonNode> rules = ask(prometheus, "api/v1/rules");
         if (rules.isEmpty())
@@ -51,16 +58,22 @@ record GoLiveAlerts(URI prometheus, Sample venue)
         final List<String> unread = unreadTargets();
         if (!unread.isEmpty())
         {
-            return problem("Prometheus does not read " + String.join(", ", unread), "add each to the targets of the " +
-                "job gavel in prometheus.yml, with a label venue, let the firewall pass them, and restart Prometheus");
+            return problem("Prometheus does not read " + String.join(", ", unread), String.join("\n",
+                "1. Start those processes, if they are down.",
+                "2. Add each that is missing to the targets of the job gavel in prometheus.yml, under a label venue, " +
+                "and restart Prometheus.",
+                "3. If it is no node: " + METRICS_MEND));
         }
         return alertmanager();
     }
 
     private List<String> targets()
     {
-        return venue.clusters().stream().flatMap(cluster -> cluster.status().members().nodes().stream())
-            .map(node -> node.host() + ":" + node.statusPort()).toList();
+        final Stream<String> nodes = venue.clusters().stream()
+            .flatMap(cluster -> cluster.status().members().nodes().stream())
+            .map(node -> node.host() + ":" + node.statusPort());
+
+        return Stream.concat(nodes, hosts.stream().flatMap(host -> host.metrics().stream())).toList();
     }
 
     private List<String> unreadTargets() throws InterruptedException
@@ -103,7 +116,8 @@ record GoLiveAlerts(URI prometheus, Sample venue)
             final boolean sends = receiver.properties().stream().anyMatch(field -> field.getKey().endsWith("_configs"));
             if (sends && name.equals(receiver.path("name").asText()))
             {
-                return Finding.ok(CHECK, "Prometheus reads every node, and its alerts go to the receiver " + name);
+                return Finding.ok(CHECK, "Prometheus reads " + targets().size() + " processes, and its alerts go to " +
+                    "the receiver " + name);
             }
         }
         return problem("Alertmanager's receiver " + name + " sends to nobody",

@@ -30,10 +30,11 @@ record GoLiveBackups(Path folder, List<HostPlan> hosts, Instant now)
 
     List<Finding> findings()
     {
-        final HostPlan without = hosts.stream().filter(host -> host.backups().isEmpty()).findAny().orElse(null);
-        if (without != null)
+        final List<String> without =
+            hosts.stream().filter(host -> host.backups().isEmpty()).map(HostPlan::name).toList();
+        if (!without.isEmpty())
         {
-            return List.of(new Finding(BACKUP, Finding.Level.PROBLEM, without.name() + " runs none",
+            return List.of(new Finding(BACKUP, Finding.Level.PROBLEM, "none runs on " + String.join(", ", without),
                 "mount a disk of another machine at /mnt/backup, here and on each host, and run ./gavel init " +
                 folder + " --backup /mnt/backup"), Finding.unseen(REHEARSAL, "there is no backup to restore", ""));
         }

@@ -28,6 +28,8 @@ record GoLivePeople(GavelClient client, List<HostPlan> hosts)
     private static final String CONTROL = "two people";
     private static final String WHY = " --why \"going live\"";
     private static final List<String> OF_PROGRAMS = List.of(VenueFile.OPERATOR, StaffLogons.COURIER);
+    private static final String ALERT_NOTE = "\nEach staff logon command exempts a logon from second factors. So " +
+        "expect a warning of status, and the alert GavelStaffLogonLoosened, for an hour.";
     // With two, one who has lost his password or his factor can't be reset.
     private static final int OPERATORS_MIN = 3;
 
@@ -45,7 +47,7 @@ record GoLivePeople(GavelClient client, List<HostPlan> hosts)
         final Staff staff = VenueOptions.await(client.operator().staff().list());
         final List<StaffLogon> logons = staff.logons().stream().filter(logon -> !logon.isDisabled()).toList();
 
-        return List.of(samples(), factors(staff.isDemanded(), logons), control(logons));
+        return List.of(samples(), factors(staff.isDemanded(), logons), control());
     }
 
     private Finding samples() throws InterruptedException
@@ -86,7 +88,8 @@ record GoLivePeople(GavelClient client, List<HostPlan> hosts)
         {
             steps.add(addOperators());
         }
-        if (logons.stream().noneMatch(logon -> logon.kind() == LogonKind.CONSOLE))
+        final boolean lacksConsole = logons.stream().noneMatch(logon -> logon.kind() == LogonKind.CONSOLE);
+        if (lacksConsole)
         {
             steps.addAll(setUpConsole());
         }
@@ -104,8 +107,8 @@ record GoLivePeople(GavelClient client, List<HostPlan> hosts)
         if (!unenrolled.isEmpty() || people(logons).count() < OPERATORS_MIN)
         {
             steps.add("Have " + (unenrolled.isEmpty() ? "each person" : String.join(", ", unenrolled)) + " log on to " +
-                "the console" + consoleAddress() + ", and add a factor under Second factors. If that link is missing, " +
-                consoleOptions());
+                "the console" + consoleAddress() + ", and add a factor under Second factors." +
+                (lacksConsole ? "" : " If that link is missing, " + consoleOptions()));
         }
         if (!isDemanded)
         {
@@ -113,13 +116,13 @@ record GoLivePeople(GavelClient client, List<HostPlan> hosts)
         }
         return steps.isEmpty() ? Finding.ok(FACTORS, "they are demanded, and each person has one or single sign-on") :
             new Finding(FACTORS, Finding.Level.PROBLEM, "not every member of staff has a logon of his own that needs " +
-            "more than a password", numbered(steps));
+            "more than a password", numbered(steps) + (steps.toString().contains("staff logon") ? ALERT_NOTE : ""));
     }
 
     private static String addOperators()
     {
         return "Give at least " + OPERATORS_MIN + " people a logon of their own, as it takes two to reset a third: " +
-            "./gavel participant add NAME --role OPERATOR";
+            "./gavel participant add NAME --role OPERATOR (it asks for the password)";
     }
 
     private List<String> setUpConsole()
@@ -127,10 +130,12 @@ record GoLivePeople(GavelClient client, List<HostPlan> hosts)
         return List.of(
             "In the folder on " + consoleHost() + ", make two secrets: (umask 077; " +
             "openssl rand -hex 16 >secrets/console.password; openssl rand -hex 32 >secrets/factor.key)",
-            "With a copy of the first: ./gavel participant add console --role MARKET_DATA_READER " +
+            "With a copy of the first, which you delete afterwards: ./gavel participant add console --role MARKET_DATA_READER " +
             "--new-password-file console.password",
             "./gavel staff logon console CONSOLE" + WHY,
-            "Then " + consoleOptions());
+            "Then " + consoleOptions() + ". Only this console will let people in with their factors. While its host " +
+            "is down, use the emergency logon at another console, or give all consoles one database as " +
+            "docs/operating/second-factor.md says.");
     }
 
     private String consoleOptions()
@@ -163,18 +168,18 @@ record GoLivePeople(GavelClient client, List<HostPlan> hosts)
         return logon.kind() == LogonKind.PERSON && logon.factorId() == 0;
     }
 
-    private Finding control(final List<StaffLogon> logons) throws InterruptedException
+    private Finding control() throws InterruptedException
     {
         if (VenueOptions.await(client.operator().proposals().list()).isControlOn())
         {
             return Finding.ok(CONTROL, "it takes two of them to move money or to give access");
         }
-        final String who = people(logons).filter(logon -> logon.role() == Role.OPERATOR).count() < 2 ?
-            "Do this last, once there are operators with logons of their own." : "Do this last.";
-
-        return new Finding(CONTROL, Finding.Level.PROBLEM, "one operator can pay money out alone", who +
-            " Two operators click Turn it on and Confirm under Proposals in the console. Or each takes a pass from " +
-            "its Command line button as his password, and runs ./gavel staff two-person on --participant NAME" + WHY);
+        return new Finding(CONTROL, Finding.Level.PROBLEM, "one operator can pay money out alone", numbered(List.of(
+            "Do this last, as most changes then take two people. If traders are to deposit and withdraw, first " +
+            "give each asset a custodian: see ./gavel funding set --help",
+            "Two operators with second factors click Turn it on and Confirm under Proposals in the console. Or " +
+            "each takes a pass from its Command line button as his password, and runs " +
+            "./gavel staff two-person on --participant NAME" + WHY)));
     }
 
     private static String numbered(final List<String> steps)

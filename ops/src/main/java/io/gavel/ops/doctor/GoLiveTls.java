@@ -48,9 +48,9 @@ record GoLiveTls(List<HostPlan> hosts, Path certificates)
         if (!plain.isEmpty())
         {
             return new Finding(CHECK, Finding.Level.PROBLEM, "these also serve without it: " + String.join(", ", plain),
-                "in processes.yaml on each of those hosts, take --plain-too out of the command, or give one without " +
-                "TLS --tls-certificate secrets/tls.pem --tls-key secrets/tls.key. Then restart ./gavel up there, one " +
-                "host at a time");
+                "In processes.yaml on each of those hosts, take --plain-too out of the command. If the command has " +
+                "no certificate, add --tls-certificate secrets/tls.pem --tls-key secrets/tls.key. Then restart " +
+                "./gavel up there, one host at a time.");
         }
         if (!unseen.isEmpty())
         {

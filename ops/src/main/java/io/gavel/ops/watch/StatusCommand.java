@@ -7,6 +7,7 @@ import io.gavel.ops.cli.Colour;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueCommand;
+import io.gavel.ops.venue.HttpAnswer;
 import io.gavel.ops.venue.NodeStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -97,9 +98,12 @@ public final class StatusCommand extends VenueCommand
     {
         final Optional<JsonNode> health = NodeStatus.jsonOfGateway(url.resolve("/v1/health"), certificates);
         final String state = health.isPresent() ? "READY" : "UNAVAILABLE";
-        document.put("url", url.toString()).put("state", state);
+        final boolean hasOnlyTls =
+            health.isPresent() && certificates != null && NodeStatus.json(url.resolve("/v1/time")).isEmpty();
+        final URI served = hasOnlyTls ? HttpAnswer.withScheme("https", url) : url;
+        document.put("url", served.toString()).put("state", state);
         health.ifPresent(told -> told.properties().forEach(field -> document.set(field.getKey(), field.getValue())));
-        return "client gateway " + state + " at " + url + health.map(told -> ", events " +
+        return "client gateway " + state + " at " + served + health.map(told -> ", events " +
             told.path("eventSeq").asText() + ", records " + told.path("recordsEventSeq").asText()).orElse("");
     }
 

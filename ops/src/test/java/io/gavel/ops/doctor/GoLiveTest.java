@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import static org.awaitility.Awaitility.await;
@@ -115,7 +116,7 @@ class GoLiveTest
         Files.writeString(list, Files.readString(list).replace(" --plain-too", ""));
         up();
 
-        await().atMost(PATIENCE).untilAsserted(() -> assertTrue(ok("status").contains("client gateway READY")));
+        await().atMost(PATIENCE).untilAsserted(() -> assertTrue(ok("status").contains("READY at https://")));
         assertEquals(List.of("LIVE"),
             run("status --json").json().path("gateways").findValuesAsText("state").stream().distinct().toList());
         ok("key new --for alice");
@@ -124,13 +125,16 @@ class GoLiveTest
 
     private void watch() throws IOException
     {
+        final List<String> targets = Pattern.compile("127\\.0\\.0\\.1:\\d+")
+            .matcher(finding("alerts").path("mend").asText()).results().map(each -> "'" + each.group() + "'").toList();
+        assertEquals(6, targets.size(), "expected a node, two gateways, the console, the reporter and the backup");
         final int web = FreePorts.blocks(1);
         final int receiver = FreePorts.blocks(1);
         Files.copy(MONITORING.resolve("alerts.yml"), home.resolve("alerts.yml"));
         final Path config = Files.writeString(home.resolve("prometheus.yml"),
             Files.readString(MONITORING.resolve("prometheus.yml")).replace("5s", "1s")
             .replace("localhost:9093", "127.0.0.1:" + receiver)
-            .replaceAll("targets: \\[\"10.*", "targets: ['127.0.0.1:" + (port + 16) + "']"));
+            .replaceAll("targets: \\[\"10.*", "targets: " + targets));
         start("prometheus", "--config.file=" + config, "--web.listen-address=127.0.0.1:" + web,
             "--storage.tsdb.path=" + home.resolve("series"));
         prometheusOption = " --prometheus http://127.0.0.1:" + web;

@@ -122,7 +122,7 @@ final class Sessions implements AutoCloseable
                 {
                     known.forget(name);
                 }
-                throw person.isRevoked() ? wrongLogon() :
+                throw person.isRevoked() ? refusedByVenue() :
                     new ApiException(403, "NOT_PERMITTED", "the console is for operators and risk officers");
             }
             return person;
@@ -136,6 +136,13 @@ final class Sessions implements AutoCloseable
         {
             strangers.release(permits);
         }
+    }
+
+    // The venue refuses a password that is not enough as it does a wrong one.
+    private ApiException refusedByVenue()
+    {
+        return settings.factors != null ? wrongLogon() : new ApiException(401, "WRONG_LOGON", "the name or the " +
+            "password is wrong. If you have a second factor, use the console where you added it: this one checks none");
     }
 
     static ApiException wrongLogon()

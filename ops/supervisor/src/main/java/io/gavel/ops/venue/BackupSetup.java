@@ -6,6 +6,7 @@ import io.gavel.ops.seal.SealKeys;
 import io.gavel.ops.seal.SealedFile;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ final class BackupSetup
     static final String OPERATORS_FOLDER = "operator.sealed";
 
     private static final String HEAP = "512m";
+    private static final int USUAL_METRICS_PORT = 9104;
     private static final long FOLDER_BYTES_MAX = 64L << 20;
 
     private BackupSetup()
@@ -87,7 +89,26 @@ final class BackupSetup
         command.addAll(nodes.isEmpty() ? List.of("--venue", VenueFile.NAME) :
             List.of("--config", machine.path().relativize(nodes.get(0)).toString()));
         command.addAll(List.of("--folder", ".", "--any-node", "--every", "5s"));
+        command.addAll(metricsOptions(machine));
         machine.addProcess(new FolderProcess(FolderProcess.BACKUP, HEAP, command, List.of()).yaml());
+    }
+
+    // Without metrics, no alert would tell of a backup that has stopped. Their port lies beside the reporter's.
+    private static List<String> metricsOptions(final VenueFolder machine) throws IOException
+    {
+        for (final FolderProcess process : machine.processes())
+        {
+            final String address = process.address("--metrics-port");
+            if (process.is(FolderProcess.REPORTER) && address != null)
+            {
+                final URI ofReporter = URI.create("http://" + address);
+                final int port = ofReporter.getPort() == NewVenue.Ports.USUAL.reporter() ?
+                    USUAL_METRICS_PORT : ofReporter.getPort() + 1;
+
+                return List.of("--metrics-host", ofReporter.getHost(), "--metrics-port", Integer.toString(port));
+            }
+        }
+        return List.of();
     }
 
     private static void sealOperatorsFolder(final Path directory) throws IOException

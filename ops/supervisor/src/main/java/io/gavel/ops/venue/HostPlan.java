@@ -1,6 +1,8 @@
 package io.gavel.ops.venue;
 
 import io.gavel.cluster.config.NodeContext;
+import io.gavel.gateway.GatewayContext;
+import io.gavel.text.TextFile;
 
 import java.io.IOException;
 import java.net.URI;
@@ -15,8 +17,9 @@ import java.util.Map;
  *
  * @param backups    the directories of the backups that seal its folder.
  * @param webServers the addresses of its client gateways and consoles, by the names of their processes.
+ * @param metrics    where a monitor on another machine would read its processes other than nodes, as host:port.
  */
-public record HostPlan(Path folder, int nodes, List<Path> backups, Map<String, URI> webServers)
+public record HostPlan(Path folder, int nodes, List<Path> backups, Map<String, URI> webServers, List<String> metrics)
 {
     /** The traders of the market file that {@code init} writes. */
     public static final List<String> SAMPLE_TRADERS = List.of(VenueSecrets.TRADER, VenueSecrets.OTHER_TRADER);
@@ -29,8 +32,8 @@ public record HostPlan(Path folder, int nodes, List<Path> backups, Map<String, U
         {
             if (!isStandby(machine))
             {
-                plans.add(new HostPlan(
-                    machine.path(), machine.nodeFiles().size(), BackupSetup.backupsOf(machine), webServers(machine)));
+                plans.add(new HostPlan(machine.path(), machine.nodeFiles().size(), BackupSetup.backupsOf(machine),
+                    webServers(machine), metrics(machine)));
             }
         }
         return plans;
@@ -60,6 +63,28 @@ public record HostPlan(Path folder, int nodes, List<Path> backups, Map<String, U
             }
         }
         return servers;
+    }
+
+    // The folder's own copy may still say loopback, so the host is that of its node.
+    private static List<String> metrics(final VenueFolder machine) throws IOException
+    {
+        if (machine.nodeFiles().isEmpty())
+        {
+            return List.of();
+        }
+        final String host = NodeContext.load(machine.nodeFiles().get(0)).concludeSettings().node().host();
+        final List<String> targets = new ArrayList<>();
+        for (final FolderProcess process : machine.processes())
+        {
+            final String config = process.is(FolderProcess.GATEWAY) ? process.option("--config") : null;
+            final String port = config == null ? process.option("--metrics-port") :
+                TextFile.properties(machine.path().resolve(config)).getProperty(GatewayContext.METRICS_PORT);
+            if (port != null)
+            {
+                targets.add(host + ":" + port.strip());
+            }
+        }
+        return targets;
     }
 
     /** That of its folder, which for one of several hosts is the host's. */

@@ -147,7 +147,8 @@ public final class InitCommand extends GavelCommand
         output.print(Output.object().put("directory", directory.toString()).put("backupKey", backupKey().toString()),
             directory + " has a backup from its next start on. With several hosts, first copy " +
             VenueFolder.PROCESSES + ", " + BackupSetup.PUBLIC_KEY + " and " + BackupSetup.OPERATORS_FOLDER +
-            " from each host's folder here to that host. Then restart ./gavel up, one host at a time.\n" + keyAdvice().strip());
+            " from each host's folder here to that host. If you have edited a host's own " + VenueFolder.PROCESSES +
+            ", add only the last item of the new one to it. Then restart ./gavel up, one host at a time.\n" + keyAdvice().strip());
         return 0;
     }
 
@@ -381,6 +382,7 @@ public final class InitCommand extends GavelCommand
             "Wrote a venue into " + directory + ".\n" + market + "Start it:\n  ./gavel up " + directory :
             "Wrote a folder for each machine. Keep " + directory + " on your own machine: it has the operator's " +
             "password and the certificate authority, and commands take it as --venue.\n" + market +
+            "For a real venue, put in your own instruments and take those traders out before that start.\n" +
             (tunnelNetwork == null ? "" : "Each folder, and yours, has its tunnels in " + Tunnels.FILE_NAME +
             ". Start them first, as docs/operating/network.md says.\n") +
             "Copy each machine's folder to it, and start it there:\n" +

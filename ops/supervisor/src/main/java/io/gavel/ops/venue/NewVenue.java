@@ -126,7 +126,7 @@ public final class NewVenue
 
         boolean areFree(final int nodes, final int groupCount)
         {
-            return FreePorts.isFree(node, nodes * Members.PORTS_PER_NODE) && FreePorts.isFree(metrics, 3) &&
+            return FreePorts.isFree(node, nodes * Members.PORTS_PER_NODE) && FreePorts.isFree(metrics, 4) &&
                 IntStream.range(1, groupCount)
                 .allMatch(group -> FreePorts.isFree(http(group), 2) && FreePorts.isFree(metrics(group), 1)) &&
                 IntStream.of(gateway, clientGateway, sdk, fix, console, reporter)
