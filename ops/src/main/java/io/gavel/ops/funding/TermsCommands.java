@@ -74,6 +74,13 @@ final class TermsCommands
             changed(FundingTexts.defaults(asset), GavelOperator.NO_PARTICIPANT);
         }
 
+        @Override
+        protected String plan()
+        {
+            final boolean namesCustodian = custodian != null && !NONE.equalsIgnoreCase(custodian);
+            return super.plan() + (namesCustodian ? " " + FundingTermsChanges.repeatWarning(asset, custodian) : "");
+        }
+
         private FundingTerms changed(final FundingTerms now, final int custodianId)
         {
             return new FundingTerms(asset, custodianId, Objects.requireNonNullElse(minimum, now.minimum()),
@@ -94,7 +101,12 @@ final class TermsCommands
             final FundingTerms now = known.orElse(FundingTexts.defaults(asset));
             final int custodianId = custodian == null ? now.custodianId() : NONE.equalsIgnoreCase(custodian) ?
                 GavelOperator.NO_PARTICIPANT : Participants.idOf(client, custodian, output, "--custodian");
-            FundingTermsChanges.set(changed(now, custodianId), Participants.names(client))
+            // A person has read this in the plan.
+            if (!output.caller().isPerson() && FundingTermsChanges.mayReplaceCustodian(known.orElse(null), custodianId))
+            {
+                output.progress("warning: " + FundingTermsChanges.repeatWarning(asset, custodian));
+            }
+            FundingTermsChanges.set(known.orElse(null), changed(now, custodianId), Participants.names(client))
                 .run(client, operator, output);
         }
     }

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 import static io.gavel.ops.console.Visitor.json;
 import static io.gavel.trading.TradedVenue.done;
@@ -157,6 +158,17 @@ class StaffActionsTest
 
         assertEquals(400, again.statusCode());
         assertTrue(again.body().contains("taken already"), again.body());
+    }
+
+    @Test
+    void shouldWarnBeforeAnAssetGetsAnotherCustodian()
+    {
+        olga.carryOut("add-custodian", arguments("name=successor"), "test");
+        final Function<String, String> plan = given ->
+            olga.post("/api/plans/funding-terms", Map.of("arguments", arguments(given))).body();
+
+        assertTrue(plan.apply("asset=USD custodian=successor").contains("credit them a second time"));
+        assertTrue(plan.apply("asset=USD custodian=bank").contains("\"Open withdrawals keep their fee.\"]"));
     }
 
     @Test

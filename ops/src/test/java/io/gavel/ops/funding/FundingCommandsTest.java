@@ -1,6 +1,7 @@
 package io.gavel.ops.funding;
 
 import io.gavel.client.Redirected;
+import io.gavel.ops.Run;
 import io.gavel.sandbox.Sandbox;
 import io.gavel.schema.Role;
 import org.junit.jupiter.api.AfterEach;
@@ -12,11 +13,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The commands on funding, rebates and tiers, on a sandbox. */
 class FundingCommandsTest extends FundingFixture
@@ -98,6 +101,22 @@ class FundingCommandsTest extends FundingFixture
         refused("funding set USD --destination-wait 3 --why test", "--destination-wait '3' is no duration");
         done("funding set USD --custodian none --why test");
         says("funding terms", "USD - 10.00 1.00 900.00 - 90m - stopped");
+    }
+
+    @Test
+    void shouldWarnThatAnotherCustodiansRepeatsAreCreditedAgain() throws Exception
+    {
+        start(1);
+        done("participant add bank2 --role CUSTODIAN --new-password-file " + folder.resolve("bank.password"));
+        final String warning = "bank2 must not report the deposits that the other one has reported";
+        final Path file = Files.writeString(folder.resolve("next.yaml"), "funding: [{asset: USD, custodian: bank2}]");
+
+        says("apply " + file + " --dry-run", warning);
+        assertEquals("", run("funding set AAPL --custodian bank2 --why first").err());
+        assertEquals("", run("funding set USD --custodian bank --why same").err());
+        assertEquals("", run("funding set USD --custodian none --why stop").err());
+        final Run replaced = run("funding set USD --custodian bank2 --why next");
+        assertTrue(replaced.status() == 0 && replaced.err().contains(warning), replaced::toString);
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.FundedAsset;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
@@ -13,6 +14,7 @@ import picocli.CommandLine.TypeConversionException;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,12 +28,40 @@ public final class FundingTermsChanges
     {
     }
 
-    /** The names are the participants', by their ids. */
-    public static Change set(final FundingTerms terms, final Map<Integer, String> names)
+    /**
+     * Whether a custodian may be the successor of another. An asset whose terms name none may have had one before.
+     *
+     * @param known null where the asset has no terms yet.
+     */
+    public static boolean mayReplaceCustodian(final FundingTerms known, final long custodianId)
+    {
+        return known != null && custodianId != GavelOperator.NO_PARTICIPANT && custodianId != known.custodianId();
+    }
+
+    /** What staff must know before they replace a custodian. The venue can't tell a repeat from another's deposit. */
+    public static String repeatWarning(final String asset, final String custodian)
+    {
+        return "If " + asset + " has had another custodian, " + custodian + " must not report the deposits that the " +
+            "other one has reported: the venue would credit them a second time. For the same bank, keep the same " +
+            "participant.";
+    }
+
+    /**
+     * Sets an asset's terms.
+     *
+     * @param known null where the asset has no terms yet.
+     * @param names the participants', by their ids.
+     */
+    public static Change set(final FundingTerms known, final FundingTerms terms, final Map<Integer, String> names)
     {
         final String custodian = names.getOrDefault(terms.custodianId(), NONE);
+        final List<String> reach = new ArrayList<>(List.of("Open withdrawals keep their fee."));
+        if (mayReplaceCustodian(known, terms.custodianId()))
+        {
+            reach.add(repeatWarning(terms.asset(), custodian));
+        }
         return new Change("The terms of " + terms.asset() + " will be: " + FundingTexts.of(terms, custodian) + ".",
-            List.of("Open withdrawals keep their fee."), actor ->
+            reach, actor ->
         {
             actor.send(operator -> actor.client().funding().because(operator.why()).setTerms(terms));
             final FundedAsset funded = funded(actor.client(), terms.asset()).orElseThrow();

@@ -3,6 +3,7 @@ package io.gavel.ops.apply;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
+import io.gavel.ops.action.FundingTermsChanges;
 import io.gavel.ops.action.FundingTexts;
 import io.gavel.ops.apply.Step.Id;
 import io.gavel.ops.apply.Step.Stage;
@@ -71,6 +72,10 @@ record Funding(GavelClient client, Assets assets, People people, Fees fees) impl
         if (next.fee().signum() > 0)
         {
             fees.requireAccount(entry);
+        }
+        if (FundingTermsChanges.mayReplaceCustodian(known, id.known()))
+        {
+            plan.warn(FundingTermsChanges.repeatWarning(asset.symbol(), custodian));
         }
         plan.add(Stage.FUNDING, entry, "set the funding of " + asset.symbol() + ": " + FundingTexts.of(next, custodian),
             operator -> client.funding().because(operator.why()).setTerms(new FundingTerms(next.asset(), (int)id.get(),

@@ -185,6 +185,12 @@ public final class Plan
         }
     }
 
+    /** Tells, among the notes, of a danger that a change brings. */
+    void warn(final String sentence)
+    {
+        notes.add(sentence);
+    }
+
     /** Notes what the venue has and a list of the file leaves out. Each name is as {@link #once} got it. */
     void noteOthers(final Section section, final String kind, final Iterable<String> names)
     {

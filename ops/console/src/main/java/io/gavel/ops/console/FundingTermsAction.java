@@ -5,6 +5,7 @@ import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.Participant;
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.ops.action.Change;
 import io.gavel.ops.action.FundingTermsChanges;
 import io.gavel.ops.action.FundingTexts;
 import io.gavel.ops.cli.Participants;
@@ -61,7 +62,8 @@ final class FundingTermsAction
                 "destination-wait", call.optional("destination-wait"), now.destinationWait()),
             limit(call, "custodian-day-limit", now.custodianDayLimit()));
         final Map<Integer, String> names = Participants.names(call.client());
-        return call.plan(FundingTermsChanges.set(next, names), "terms of " + asset, outcome -> outcome, "Until now: " +
+        final Change change = FundingTermsChanges.set(known.orElse(null), next, names);
+        return call.plan(change, "terms of " + asset, outcome -> outcome, "Until now: " +
             known.map(terms -> FundingTexts.of(terms, names.getOrDefault(terms.custodianId(), NONE))).orElse(NONE) +
             ".");
     }
