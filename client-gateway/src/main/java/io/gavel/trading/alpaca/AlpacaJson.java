@@ -84,7 +84,8 @@ final class AlpacaJson
         final String message = switch (error.code())
         {
             case "INSUFFICIENT_BALANCE" -> "insufficient buying power, or insufficient qty available for order";
-            case "DUPLICATE_CL_ORD_ID" -> "client_order_id must be unique";
+            case "DUPLICATE_CL_ORD_ID" ->
+                "client_order_id must be unique" + (Errors.mayRepeatOrder(error) ? ": " + error.getMessage() : "");
             case "WRONG_SIGNATURE" -> "the secret is not that of this key";
             case "UNKNOWN_ORDER" -> "order is not open";
             case "STOP_WOULD_TRIGGER" -> "stop price must be less than current price to sell, and greater to buy";

@@ -86,7 +86,8 @@ record Refusal(int status, int code, String message, Object data)
             case "UNKNOWN_SYMBOL", "UNKNOWN_INSTRUMENT" -> new Refusal(400, -1121, "Invalid symbol.");
             case "UNKNOWN_ASSET" -> new Refusal(400, -4018, "We don't have this asset.");
             case "UNKNOWN_ORDER" -> new Refusal(400, -2011, "Unknown order sent.");
-            case "DUPLICATE_CL_ORD_ID" -> new Refusal(400, -2010, "Duplicate order sent.");
+            case "DUPLICATE_CL_ORD_ID" ->
+                new Refusal(400, -2010, "Duplicate order sent.", Errors.mayRepeatOrder(error) ? detail : null);
             case "INSUFFICIENT_BALANCE" ->
                 new Refusal(400, -2010, "Account has insufficient balance for requested action.");
             case "POST_ONLY_WOULD_TRADE" -> new Refusal(400, -2010, "Order would immediately match and take.");

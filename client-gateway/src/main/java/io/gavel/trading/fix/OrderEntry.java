@@ -381,12 +381,19 @@ final class OrderEntry
                 {
                     absence.get();
                 }
-                final boolean mayBeDone = isPastMissing && request.isInDoubt() && order == null && !isOfNoOrder;
+                final boolean isNotKept = order == null && refusal.reason() == RejectReason.DUPLICATE_CL_ORD_ID;
+                final boolean mayBeInPast = isPastMissing && request.isInDoubt() && order == null && !isOfNoOrder;
+                final boolean mayBeDone = mayBeInPast || isNotKept && !isFirstTry;
                 if (mayBeDone && request.is(MsgType.ORDER_SINGLE))
                 {
                     // A rejection would say that the order has not traded.
                     return new Outcome(null, reports.businessReject(request.message(), BusinessRejectReason.OTHER,
                         "order " + request.text(ClOrdID.FIELD) + " may have been executed: its reports are not kept"));
+                }
+                if (isNotKept && request.is(MsgType.ORDER_SINGLE))
+                {
+                    return new Outcome(null, reports.refused(request,
+                        new Refusal(refusal.reason(), Trading.FIRST_ANSWER_NOT_KEPT, refusal.eventSeq()), null));
                 }
                 final boolean isTold = order != null && (order.isOpen() || request.isAboutAnother() ||
                     order.orderId() > 0 && refusal.reason() == RejectReason.DUPLICATE_CL_ORD_ID);

@@ -176,6 +176,12 @@ public final class Errors
             (!RejectReason.SHARD_NOT_READY.name().equals(error.code()) || isUnsent(error));
     }
 
+    /** Whether an order's id is taken by what may be the same order, which the records don't have. */
+    public static boolean mayRepeatOrder(final ApiException error)
+    {
+        return Trading.FIRST_ANSWER_NOT_KEPT.equals(error.getMessage());
+    }
+
     /** Whether the venue could not be asked, so that it may have an earlier try from another gateway. */
     public static boolean isUnsent(final ApiException error)
     {

@@ -168,6 +168,25 @@ class SnapshotStartTest
     }
 
     @Test
+    void shouldTellABinanceClientThatTheRepeatedOrderWasPlaced()
+    {
+        final SigningClient.Answer answer = begun.binance("POST", "order",
+            "symbol=AAPLUSD&side=BUY&type=LIMIT&timeInForce=GTC&quantity=10&price=101&newClientOrderId=closed");
+
+        assertEquals(List.of("-2010", "Duplicate order sent.", Trading.FIRST_ANSWER_NOT_KEPT),
+            Stream.of("code", "msg", "data").map(answer::text).toList());
+    }
+
+    @Test
+    void shouldTellAnAlpacaClientThatTheRepeatedOrderWasPlaced()
+    {
+        final SigningClient.Answer answer = begun.alpaca("POST", "orders", "{'symbol':'AAPL','side':'buy','qty':'10'," +
+            "'type':'limit','limit_price':'101','time_in_force':'day','client_order_id':'closed'}");
+
+        assertEquals("client_order_id must be unique: " + Trading.FIRST_ANSWER_NOT_KEPT, answer.text("message"));
+    }
+
+    @Test
     void shouldTellAFixSessionWhatIsNotKeptAndReportItsLaterFills() throws Exception
     {
         try (Broker broker = new Broker(FixVersion.FIX44, session.compId)
@@ -180,6 +199,10 @@ class SnapshotStartTest
 
             sell("BTC/USD", 1, "1000");
             broker.expect("35=8|11=fix-open|150=F|6=1000.0");
+
+            broker.send("35=D|11=closed|44=101").expect("35=8|11=closed|103=6|58=" + Trading.FIRST_ANSWER_NOT_KEPT);
+            broker.send("35=D|97=Y|11=closed|44=101|60=" + Broker.inSeconds(0))
+                .expect("35=j|58=order closed may have been executed: its reports are not kept");
         }
     }
 
