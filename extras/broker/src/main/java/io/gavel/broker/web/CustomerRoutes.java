@@ -47,15 +47,15 @@ final class CustomerRoutes
     private Object logOn(final Call call)
     {
         final Body body = call.body("name", "password");
-        return logons.logOn(body.text("name"), body.text("password"), call.address());
+        return logons.logOn(body.text("name"), body.text("password"), call.address(), DeviceCookie.of(call.context()));
     }
 
     private Object changePassword(final Call call)
     {
         final Body body = call.body("password", "newPassword");
         logons.requireFresh(Call.bearer(call.context()));
-        return logons.changePassword(
-            call.customerId(), body.text("password"), body.text("newPassword"), call.address());
+        return logons.changePassword(call.customerId(), body.text("password"), body.text("newPassword"), call.address(),
+            DeviceCookie.of(call.context()));
     }
 
     private Object balances(final Call call)

@@ -33,6 +33,7 @@ final class Logons implements AutoCloseable
     private final Clock clock;
     private final int iterations;
     private final Throttle guessesOfName;
+    private final Throttle guessesOfDevice;
     private final Throttle guessesOfAddress;
 
     record Token(String token, Instant expiresAt)
@@ -45,25 +46,36 @@ final class Logons implements AutoCloseable
         clock = settings.clock;
         iterations = settings.passwordIterations;
         guessesOfName = new Throttle("wrong passwords for this name", 5, Duration.ofMinutes(1), settings);
+        guessesOfDevice = new Throttle("wrong passwords from this device", 5, Duration.ofMinutes(1), settings);
         guessesOfAddress = new Throttle("wrong passwords from this address", 30, Duration.ofSeconds(2), settings);
     }
 
-    CompletableFuture<Token> logOn(final String name, final String password, final String address)
+    CompletableFuture<Token> logOn(
+        final String name, final String password, final String address, final DeviceCookie device)
     {
-        return check(name, password, address).thenCompose(this::issue);
+        return check(name, password, address, device).thenCompose(customer ->
+        {
+            device.renew(customer.passwordHash());
+            return issue(customer);
+        });
     }
 
     /** Gives the customer whose password it is. A wrong name takes as long, and gets the same answer. */
-    private CompletableFuture<Customer> check(final String name, final String password, final String address)
+    private CompletableFuture<Customer> check(
+        final String name, final String password, final String address, final DeviceCookie device)
     {
         final Optional<Customer> customer = broker.customer(name);
+        // A known device has tries of its own, which no stranger can use up.
+        final boolean isKnown = customer.filter(each -> device.isFor(each.passwordHash())).isPresent();
+        final Throttle guesses = isKnown ? guessesOfDevice : guessesOfName;
+        final String guesser = isKnown ? device.value() : name;
         // A guess counts before it is checked, or many at once would all pass.
         guessesOfAddress.take(address);
-        guessesOfName.take(name);
+        guesses.take(guesser);
         final Runnable noGuess = () ->
         {
             guessesOfAddress.giveBack(address);
-            guessesOfName.giveBack(name);
+            guesses.giveBack(guesser);
         };
         try
         {
@@ -160,16 +172,21 @@ final class Logons implements AutoCloseable
             .thenApply(count -> Map.of());
     }
 
-    CompletableFuture<?> changePassword(
-        final long customerId, final String password, final String newPassword, final String address)
+    CompletableFuture<?> changePassword(final long customerId, final String password, final String newPassword,
+        final String address, final DeviceCookie device)
     {
         final String name = nameOf(customerId);
         // The staff may set another meanwhile, which whoever knows the old one must not undo.
-        return check(name, password, address).thenCompose(customer -> hash(newPassword).thenCompose(hash ->
+        return check(name, password, address, device).thenCompose(customer -> hash(newPassword).thenCompose(hash ->
             broker.database().write(sql -> sql.first(Long.class,
                 "SELECT customer_id FROM customers WHERE customer_id = ? AND password_hash = ?",
-                customerId, customer.passwordHash()).map(id -> replace(sql, id, hash)))))
-            .thenApply(done -> done.orElseThrow(Logons::wrongPassword));
+                customerId, customer.passwordHash()).map(id -> replace(sql, id, hash)))
+            .thenApply(done -> done.orElseThrow(Logons::wrongPassword))
+            .thenApply(done ->
+            {
+                device.renew(hash);
+                return done;
+            })));
     }
 
     CompletableFuture<?> setPassword(final long customerId, final String password)

@@ -51,6 +51,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("slow")
 class BrokerRestTest
 {
+    private static final DeviceCookie NEW = new DeviceCookie("", value -> {});
     private static ServedBroker broker;
 
     @BeforeAll
@@ -336,6 +337,33 @@ class BrokerRestTest
     }
 
     @Test
+    void shouldLetACustomerInFromAKnownDeviceWhileOthersGuess()
+    {
+        broker.customer("besieged", "1");
+        broker.customer("besieger", "1");
+        final String known = broker.logOn("besieged", PASSWORD).cookie();
+        final String ofAnother = broker.logOn("besieger", PASSWORD).cookie();
+        IntStream.range(0, 5).forEach(i -> assertEquals(401, broker.logOn("besieged", "guess").status()));
+        final BiFunction<String, String, ServedBroker.Answer> logOn = (cookie, password) ->
+            broker.call("", "POST", "/v1/session", credentials("besieged", password), "Cookie", cookie.split(";")[0]);
+
+        final String token = logOn.apply(known, PASSWORD).ok().get("token").asText();
+        for (final String unknown : List.of("a=b", ofAnother, known.replace("device=", "device=x"), "gavel-device=."))
+        {
+            assertEquals(429, logOn.apply(unknown, PASSWORD).status(), unknown);
+        }
+
+        final ServedBroker.Answer changed = broker.call(token, "PUT", "/v1/password",
+            "{'password':'" + PASSWORD + "','newPassword':'a better one'}", "Cookie", known.split(";")[0]);
+        changed.ok();
+        assertEquals(429, logOn.apply(known, "a better one").status());
+        logOn.apply(changed.cookie(), "a better one").ok();
+
+        IntStream.range(0, 5).forEach(i -> assertEquals(401, logOn.apply(changed.cookie(), "guess").status()));
+        assertEquals(429, logOn.apply(changed.cookie(), "a better one").status());
+    }
+
+    @Test
     void shouldSlowGuessesFromTheAddressThatTheProxyNames()
     {
         final BiFunction<Integer, String, Integer> guess = (i, address) -> broker.call("", "POST", "/v1/session",
@@ -364,7 +392,7 @@ class BrokerRestTest
         refusing.close();
 
         IntStream.range(0, 31).forEach(i ->
-            assertThrows(RejectedExecutionException.class, () -> refusing.logOn("careless", PASSWORD, "here")));
+            assertThrows(RejectedExecutionException.class, () -> refusing.logOn("careless", PASSWORD, "here", NEW)));
     }
 
     @Test
@@ -377,12 +405,13 @@ class BrokerRestTest
         {
             broker.server.broker().database().write(sql -> asked.join());
             final CompletableFuture<?> byStaff = logons.setPassword(customerId, "the staff's one");
-            final CompletableFuture<?> byThief = logons.changePassword(customerId, PASSWORD, "the thief's one", "here");
+            final CompletableFuture<?> byThief =
+                logons.changePassword(customerId, PASSWORD, "the thief's one", "here", NEW);
             asked.complete(null);
 
             byStaff.join();
             assertThrows(CompletionException.class, byThief::join);
-            logons.logOn("robbed", "the staff's one", "here").join();
+            logons.logOn("robbed", "the staff's one", "here", NEW).join();
         }
     }
 

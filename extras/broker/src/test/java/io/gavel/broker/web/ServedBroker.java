@@ -54,7 +54,8 @@ final class ServedBroker implements AutoCloseable
     private final AtomicLong keys = new AtomicLong();
     private final SandboxGateways gateways;
 
-    record Answer(int status, JsonNode body)
+    /** The cookie is the header Set-Cookie, or empty. */
+    record Answer(int status, JsonNode body, String cookie)
     {
         JsonNode ok()
         {
@@ -172,7 +173,8 @@ final class ServedBroker implements AutoCloseable
         final HttpResponse<String> response = http.sendAsync(HttpRequest.newBuilder(URI.create(server.url() + target))
             .method(method, BodyPublishers.ofString(json)).header("Authorization", "Bearer " + token)
             .header(header, value).build(), BodyHandlers.ofString()).join();
-        final Answer answer = new Answer(response.statusCode(), json(response.body()));
+        final Answer answer = new Answer(
+            response.statusCode(), json(response.body()), response.headers().firstValue("Set-Cookie").orElse(""));
         // Those routes have a document of their own.
         if (NotifierApi.serves(target))
         {
