@@ -14,14 +14,15 @@ public final class Lineage
 {
     /** The log has one byte for their count. A later restore begins no epoch. */
     public static final int RESTORES_MAX = 254;
+    /** How many ids of instruments each step of the restore's number skips. */
+    public static final int INSTRUMENT_IDS_PER_RESTORE = 256;
+    /** Released SDKs and ITCH have 16 bits for an instrument. At most half of those ids are skipped. */
+    public static final int SKIPPED_INSTRUMENT_IDS_MAX = Limits.INSTRUMENTS_MAX / 2;
 
     // The Binance dialect folds the order ids of these blocks below 2^53.
     private static final int SMALL_BLOCKS = 64;
     // Ids of actions stay below 10^12, above which the client gateway names their shard.
     private static final long ACTION_IDS_PER_SECOND = 100;
-    // Released SDKs and ITCH have 16 bits for an instrument. At most half of those ids are skipped.
-    private static final int INSTRUMENT_IDS_PER_RESTORE = 256;
-    private static final int SKIPPED_INSTRUMENT_IDS_MAX = Limits.INSTRUMENTS_MAX / 2;
     // The epochs that begin in one period share a block. The clock passes half of its generations in that time.
     private static final int PERIOD_SECONDS = 1 << 15;
     private static final int GENERATIONS_PER_SECOND = 128;

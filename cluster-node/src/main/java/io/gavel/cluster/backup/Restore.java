@@ -50,6 +50,7 @@ public final class Restore
     private final long snapshotPositionMax;
     private final ReadingProgress progress;
     private final boolean closes;
+    private final int lostInstruments;
     private long logRecordingId;
     private long logPosition;
     private long logTimeNs;
@@ -63,14 +64,15 @@ public final class Restore
     /**
      * How far a restore goes, and how it leaves the venue.
      *
-     * @param closes whether nobody trades or withdraws until an operator opens the venue.
+     * @param closes          whether nobody trades or withdraws until an operator opens the venue.
+     * @param lostInstruments at least so many ids of instruments are skipped; 0 where nobody has counted them.
      */
-    public record Terms(long positionMax, long snapshotPositionMax, boolean closes)
+    public record Terms(long positionMax, long snapshotPositionMax, boolean closes, int lostInstruments)
     {
         /** With all of the log, and its newest snapshot. */
         public static Terms whole(final boolean closes)
         {
-            return new Terms(END, END, closes);
+            return new Terms(END, END, closes, 0);
         }
     }
 
@@ -80,6 +82,7 @@ public final class Restore
         positionMax = terms.positionMax;
         snapshotPositionMax = terms.snapshotPositionMax;
         closes = terms.closes;
+        lostInstruments = terms.lostInstruments;
         this.progress = progress;
     }
 
@@ -131,7 +134,7 @@ public final class Restore
         final long snapshotPositionMax, final ReadingProgress progress, final Consumer<RestoreResult> check,
         final List<Path> copies) throws IOException
     {
-        return run(from, to, new Terms(positionMax, snapshotPositionMax, false), progress, check, copies);
+        return run(from, to, new Terms(positionMax, snapshotPositionMax, false, 0), progress, check, copies);
     }
 
     /** The same on any terms. A source that can't be left closed is refused where they ask for that. */
@@ -185,6 +188,10 @@ public final class Restore
             final int next = Math.max(loggedNumber, RestoreNote.read(copy)) + 1;
             number = Math.min(Math.max(number, next), Lineage.RESTORES_MAX);
         }
+        if (lostInstruments > 0)
+        {
+            skipLostInstruments();
+        }
         for (int i = 1; i < directories.targets().size(); i++)
         {
             RestoreDirectories.copy(
@@ -214,6 +221,19 @@ public final class Restore
             }
         }
         return result;
+    }
+
+    /** Raises the restore's number, of which the first step is taken already. */
+    private void skipLostInstruments()
+    {
+        final int skippedBefore = (number - 1) * Lineage.INSTRUMENT_IDS_PER_RESTORE;
+        final int room = 0 == number ? 0 : Math.max(0, Lineage.SKIPPED_INSTRUMENT_IDS_MAX - skippedBefore);
+        if (lostInstruments > room)
+        {
+            throw new BackupException("a restore from " + from + " can skip the ids of at most " + room +
+                " lost instruments. Give no more than that, and tell the participants that other ids will come again");
+        }
+        number += (lostInstruments - 1) / Lineage.INSTRUMENT_IDS_PER_RESTORE;
     }
 
     private void requireClosable()

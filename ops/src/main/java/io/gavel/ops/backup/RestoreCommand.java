@@ -12,6 +12,7 @@ import io.gavel.cluster.storage.LogEnd;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.NodeInUseException;
 import io.gavel.cluster.storage.StorageException;
+import io.gavel.engine.Lineage;
 import io.gavel.format.Directories;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
@@ -85,17 +86,23 @@ public final class RestoreCommand extends GavelCommand
         description = "Restore shard 0 although it had no shards yet. All that the other shards hold is given up.")
     private boolean forgetsShards;
 
+    @Option(names = "--lost-instruments", paramLabel = "COUNT",
+        showDefaultValue = picocli.CommandLine.Help.Visibility.NEVER,
+        description = "How many instruments the copy lacks, if more than 256. No new one gets any of their ids.")
+    private int lostInstruments;
+
     @Mixin
     private ClosedOption closed;
 
     @Override
     public Integer call() throws IOException
     {
+        output.checkRange("--lost-instruments", lostInstruments, 0, Lineage.SKIPPED_INSTRUMENT_IDS_MAX);
         final List<Path> targets = targets();
         final Optional<Path> sign = forgetsShards ? Optional.empty() : signOfShards(targets);
         final List<Path> copies = Stream.concat(Stream.of(from), others.stream()).toList();
         final String choice = takeNewest(copies);
-        final Restore.Terms terms = new Restore.Terms(position, snapshot, closed.decide(output, true));
+        final Restore.Terms terms = new Restore.Terms(position, snapshot, closed.decide(output, true), lostInstruments);
         final Witnesses witnesses = new Witnesses();
         folderAround(targets.get(0)).map(own -> folderAround(own).orElse(own))
             .map(folder -> folder.resolve(VenueFile.CERTIFICATES_NAME)).filter(Files::exists)

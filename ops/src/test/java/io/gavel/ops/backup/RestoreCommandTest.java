@@ -1,17 +1,21 @@
 package io.gavel.ops.backup;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.cluster.FrozenNode;
 import io.gavel.cluster.backup.RestoreNote;
 import io.gavel.ops.Run;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class RestoreCommandTest
 {
@@ -56,6 +60,37 @@ class RestoreCommandTest
         assertTrue(printed.contains("can't be written, so this restore is not noted there"), printed);
         assertEquals(8, RestoreNote.read(dir.resolve("made")));
         assertEquals(8, RestoreNote.read(other));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 8", "256, 8", "257, 9", "30976, 128"})
+    void shouldSkipTheIdsOfAllLostInstruments(final int lost, final int number, @TempDir final Path dir)
+        throws IOException
+    {
+        final Path source = copyIn(dir.resolve("source"));
+        RestoreNote.raise(source, 7);
+        final List<Path> made = List.of(dir.resolve("made0"), dir.resolve("made1"));
+
+        final Run run = Run.of(
+            "restore", "--from=" + source, "--to=" + made.get(0) + "," + made.get(1), "--lost-instruments=" + lost);
+
+        assertEquals(0, run.status(), run::toString);
+        for (final Path each : List.of(source, made.get(0), made.get(1)))
+        {
+            assertEquals(number, RestoreNote.read(each));
+        }
+    }
+
+    @Test
+    void shouldRefuseMoreLostInstrumentsThanItCanSkip(@TempDir final Path dir) throws IOException
+    {
+        final Path source = copyIn(dir.resolve("source"));
+        RestoreNote.raise(source, 7);
+
+        final Run run = Run.of("restore", "--from=" + source, "--to=" + dir.resolve("new"), "--lost-instruments=30977");
+
+        assertTrue(run.status() != 0 && run.err().contains("at most 30976 lost instruments"), run::toString);
+        assertEquals(7, RestoreNote.read(source));
     }
 
     private static Path copyIn(final Path parent) throws IOException
