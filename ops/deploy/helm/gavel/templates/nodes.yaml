@@ -43,7 +43,8 @@ exec gavel "$@"
   "script" (include "gavel.nodeScript" (print $.Release.Name "-" $component)) "args" (list "node" "--config" "/tmp/node.properties")
   "prefix" $prefix "files" (list "node.properties" "held-nodes" "venue.properties") "restartOn" (toJson $.Values.nodes.settings)
   "secrets" (dict "gavel.operator.verifier" "operator.verifier" "gavel.follower.key" "follower.key")
-  "optionalSecrets" (dict "gavel.follower.key.previous" "follower.key.previous")
+  "optionalSecrets" (dict "gavel.follower.key.previous" "follower.key.previous"
+    "gavel.node.key" "node.key" "gavel.node.key.accepted" "node.key.accepted")
   "ports" (dict "metrics" 9006)) }}
 ---
 # A node is ready only after an election, for which the others must find it.

@@ -158,7 +158,7 @@ public final class GavelNode implements AutoCloseable
         powerCuts = new PowerCutRecovery(context, errors);
         powerCuts.repair();
         final CredentialDirectory credentials =
-            new CredentialDirectory(context.operatorVerifier(), context.followerKeys());
+            new CredentialDirectory(context.operatorVerifier(), context.nodeKeys(), context.followerKeys());
         final Supplier<VenueState> emptyStates =
             () -> new VenueState(credentials, figures, build.behaviourVersionMax());
         final VenueState state = emptyStates.get();

@@ -2,6 +2,7 @@ package io.gavel.cluster;
 
 import io.gavel.cluster.config.NodeOrder;
 import io.gavel.cluster.config.Seat;
+import io.gavel.cluster.logon.NodeKeys;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.MonitorServer;
@@ -9,7 +10,6 @@ import io.gavel.monitoring.MonitorServer.Page;
 import io.gavel.monitoring.Monitored;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.KnownMembers;
-import io.gavel.venue.ScramSha256;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -25,15 +25,15 @@ import java.util.function.Function;
 final class NodePages implements Monitored
 {
     private final NodeRunner runner;
-    private final ScramSha256.Verifier verifier;
+    private final NodeKeys keys;
     // Empty while an order is carried out.
     private final AtomicReference<String> ticket = new AtomicReference<>(ArchiveCredentials.nonce());
     private volatile String failure = "";
 
-    NodePages(final NodeRunner runner, final ScramSha256.Verifier verifier)
+    NodePages(final NodeRunner runner, final NodeKeys keys)
     {
         this.runner = runner;
-        this.verifier = verifier;
+        this.keys = keys;
     }
 
     Map<String, Function<String, Page>> pages()
@@ -58,7 +58,7 @@ final class NodePages implements Monitored
     private Page take(final String body)
     {
         final String given = ticket.get();
-        final Optional<NodeOrder> order = given.isEmpty() ? Optional.empty() : NodeOrder.read(body, verifier, given);
+        final Optional<NodeOrder> order = given.isEmpty() ? Optional.empty() : NodeOrder.read(body, keys, given);
         if (order.isEmpty() || !ticket.compareAndSet(given, ""))
         {
             return Page.error(403, "REFUSED", "expected a step that is signed with this node's key and ticket");

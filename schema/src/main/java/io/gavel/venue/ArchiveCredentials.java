@@ -10,8 +10,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Proves a caller to a node's archive. A participant does so by SCRAM, as at logon. A node, and a follower that is no
- * participant, answer the archive's challenge with its HMAC-SHA-256 under a key. The nodes' key is derived from the
- * verifier in their configuration, and so is the followers' unless that names a random one. An archive that asks
+ * participant, answer the archive's challenge with its HMAC-SHA-256 under a key. The nodes' key and the followers'
+ * are each derived from the verifier in the nodes' configuration, unless that names a random one. An archive that asks
  * nothing ignores the credentials.
  *
  * <p>It keeps nothing of a logon, because Aeron shares one supplier among the replications of an archive.
@@ -56,10 +56,17 @@ public final class ArchiveCredentials implements CredentialsSupplier
                 name, ScramSha256.attribute(challenge, 'r').substring(0, 2 * NONCE_BYTES)), challenge));
     }
 
-    /** A node's, given {@code gavel.operator.verifier}. */
+    /** A node's, given {@code gavel.operator.verifier}, where the nodes have no {@code gavel.node.key}. */
     public static ArchiveCredentials ofNode(final ScramSha256.Verifier verifier)
     {
-        return ofKey("this node: all nodes need the same gavel.operator.verifier", NODE, key(verifier, NODE));
+        return ofNode(verifier.serverKey());
+    }
+
+    /** A node's, given {@code gavel.node.key}. */
+    public static ArchiveCredentials ofNode(final byte[] nodeKey)
+    {
+        return ofKey("this node: all nodes need the same gavel.node.key, or else the same gavel.operator.verifier",
+            NODE, key(nodeKey, NODE));
     }
 
     /**
@@ -89,10 +96,16 @@ public final class ArchiveCredentials implements CredentialsSupplier
         return nonce() + nonce();
     }
 
+    /** A random node key, for {@code gavel.node.key} in the nodes' configuration. */
+    public static String newNodeKey()
+    {
+        return newFollowerKey();
+    }
+
     /** The follower key of nodes that have this verifier, and no {@code gavel.follower.key}. */
     public static String followerKey(final ScramSha256.Verifier verifier)
     {
-        return HexFormat.of().formatHex(key(verifier, FOLLOWER));
+        return HexFormat.of().formatHex(key(verifier.serverKey(), FOLLOWER));
     }
 
     /** Random hexadecimal digits for one logon. */
@@ -103,9 +116,9 @@ public final class ArchiveCredentials implements CredentialsSupplier
         return HexFormat.of().formatHex(nonce);
     }
 
-    private static byte[] key(final ScramSha256.Verifier verifier, final String use)
+    private static byte[] key(final byte[] secret, final String use)
     {
-        return ScramSha256.hmac(verifier.serverKey(), "archive " + use);
+        return ScramSha256.hmac(secret, "archive " + use);
     }
 
     private static ArchiveCredentials ofKey(final String refused, final String first, final byte[] key)

@@ -2,11 +2,12 @@ package io.gavel.cluster.backup;
 
 import io.aeron.security.CredentialsSupplier;
 import io.gavel.cluster.config.RetentionLimits;
+import io.gavel.cluster.logon.NodeKeys;
 import io.gavel.engine.Limits;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.Members;
-import io.gavel.venue.ScramSha256;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -58,10 +59,10 @@ public final class BackupContext
         return this;
     }
 
-    /** Proves instead that this process has the nodes' {@code gavel.operator.verifier}. */
-    public BackupContext nodeKey(final ScramSha256.Verifier verifier)
+    /** Proves instead that this process has the nodes' key. */
+    public BackupContext nodeKey(final NodeKeys keys)
     {
-        nodeKey = ArchiveCredentials.ofNode(verifier);
+        nodeKey = keys.credentials();
         return this;
     }
 

@@ -34,7 +34,7 @@ public final class NodeCopy implements VenueCopy
         source = node.copiesFrom();
         directory = RebuiltDirectory.open(node.dataDir().toPath());
         backup = Backup.launch(new BackupContext().members(node.copiesFrom()).dir(directory.copy().toFile())
-            .nodeKey(node.operatorVerifier()).host(node.node().host()).followsAnyNode(true)
+            .nodeKey(node.nodeKeys()).host(node.node().host()).followsAnyNode(true)
             .queryInterval(Duration.ofSeconds(1)).retention(node.retention().limits())
             .consumer(consumerName(node.node().address())).out(out));
     }

@@ -3,9 +3,9 @@ package io.gavel.cluster.config;
 import io.aeron.CncFileDescriptor;
 import io.gavel.cluster.logon.ArchiveGuard;
 import io.gavel.cluster.logon.FollowerKeys;
+import io.gavel.cluster.logon.NodeKeys;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.settings.Settings;
-import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.ScramSha256;
 
@@ -24,8 +24,8 @@ import java.util.Set;
 public final class NodeContext
 {
     private static final int KEY_EDITS_OF_A_SLIP = 2;
-    private static final Set<NodeSetting> SECRETS =
-        Set.of(NodeSetting.OPERATOR_VERIFIER, NodeSetting.FOLLOWER_KEY, NodeSetting.PREVIOUS_FOLLOWER_KEY);
+    private static final Set<NodeSetting> SECRETS = Set.of(NodeSetting.OPERATOR_VERIFIER, NodeSetting.NODE_KEY,
+        NodeSetting.ACCEPTED_NODE_KEY, NodeSetting.FOLLOWER_KEY, NodeSetting.PREVIOUS_FOLLOWER_KEY);
 
     private final Map<NodeSetting, String> given = new EnumMap<>(NodeSetting.class);
     private NodeProfile profile;
@@ -40,6 +40,7 @@ public final class NodeContext
     private boolean allowsIpc;
     private boolean hasStatusOnAllAddresses;
     private ScramSha256.Verifier operatorVerifier;
+    private NodeKeys nodeKeys;
     private FollowerKeys followerKeys;
     private NodeTimeouts timeouts;
     private NodeThreads threads;
@@ -133,8 +134,10 @@ public final class NodeContext
         operatorVerifier = Settings.parsed(
             () -> ScramSha256.Verifier.parse(text(NodeSetting.OPERATOR_VERIFIER).text()),
             e -> new ConfigurationException(NodeSetting.OPERATOR_VERIFIER.key() + ": " + e.getMessage(), e));
-        followerKeys = new FollowerKeys(
-            operatorVerifier, followerKey(NodeSetting.FOLLOWER_KEY), followerKey(NodeSetting.PREVIOUS_FOLLOWER_KEY));
+        nodeKeys = new NodeKeys(
+            operatorVerifier, key(NodeSetting.NODE_KEY, "node"), key(NodeSetting.ACCEPTED_NODE_KEY, "node"));
+        followerKeys = new FollowerKeys(operatorVerifier, key(NodeSetting.FOLLOWER_KEY, "follower"),
+            key(NodeSetting.PREVIOUS_FOLLOWER_KEY, "follower"));
         timeouts = NodeTimeouts.conclude(this);
         threads = NodeThreads.conclude(this);
         pinning = CpuPinning.conclude(this);
@@ -148,18 +151,15 @@ public final class NodeContext
         return this;
     }
 
-    private String followerKey(final NodeSetting setting)
+    private String key(final NodeSetting setting, final String owner)
     {
-        try
-        {
-            ArchiveCredentials.ofFollower(text(setting).text());
-            return text(setting).text();
-        }
-        catch (final IllegalArgumentException e)
+        final String key = text(setting).text().strip();
+        if (!key.matches("([0-9a-f]{64})?"))
         {
             throw new ConfigurationException(setting.key() + ": expected " + setting.form() +
-                " in lower case, as './gavel credential follower --new' prints them", e);
+                " in lower case, as './gavel credential " + owner + " --new' prints them");
         }
+        return key;
     }
 
     private void concludeMembers()
@@ -322,6 +322,11 @@ public final class NodeContext
     public ScramSha256.Verifier operatorVerifier()
     {
         return operatorVerifier;
+    }
+
+    public NodeKeys nodeKeys()
+    {
+        return nodeKeys;
     }
 
     public FollowerKeys followerKeys()

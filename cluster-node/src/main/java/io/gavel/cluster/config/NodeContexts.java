@@ -43,7 +43,6 @@ import io.gavel.packet.Packets;
 import io.gavel.packet.Stalls;
 import io.gavel.priority.ThreadPriorities;
 import io.gavel.schema.Role;
-import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.ReceiveBuffers;
 import io.gavel.venue.SteadyClock;
@@ -189,8 +188,7 @@ public final class NodeContexts
         driver.receiveChannelEndpointSupplier(
             BoundedEndpoint.supplier(context, strictness, receiveStalls, ingressGates, onIngressPacket));
         final Supplier<IdleStrategy> recorderIdle = AfterWork.of(archiveIdle, hops::onArchiveCycle);
-        final Runnable guard = ArchiveGuard.install(
-            archive, context.operatorVerifier(), credentials, strictness, context.feedsMax(), additions);
+        final Runnable guard = ArchiveGuard.install(archive, credentials, strictness, context.feedsMax(), additions);
         final Supplier<IdleStrategy> guardedIdle = AfterWork.always(
             ArchiveThreadingMode.SHARED == archive.threadingMode() ? recorderIdle : archiveIdle, guard);
         archive.recorderIdleStrategySupplier(recorderIdle).replayerIdleStrategySupplier(archiveIdle)
@@ -352,7 +350,7 @@ public final class NodeContexts
             .map(node -> UDP + node.archiveEndpoint()).toList();
         return new EventPeers(channels, AeronArchive.Configuration.controlStreamId(),
             UDP + context.node().host() + ":0", context.timeouts().eventRefillNs(),
-            ArchiveCredentials.ofNode(context.operatorVerifier()));
+            context.nodeKeys().credentials());
     }
 
     /**

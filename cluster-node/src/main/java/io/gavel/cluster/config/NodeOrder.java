@@ -1,5 +1,6 @@
 package io.gavel.cluster.config;
 
+import io.gavel.cluster.logon.NodeKeys;
 import io.gavel.venue.ScramSha256;
 
 import java.io.IOException;
@@ -45,22 +46,23 @@ public record NodeOrder(Step step, Seat seat)
     }
 
     /** The request's body: a line with the signature, and then properties. */
-    public String signed(final ScramSha256.Verifier verifier, final String ticket)
+    public String signed(final NodeKeys keys, final String ticket)
     {
         final String text = "step=" + step + "\n" + seat.text();
-        return signature(verifier, ticket, text) + "\n" + text;
+        return signature(keys.current(), ticket, text) + "\n" + text;
     }
 
     /**
-     * Nothing where the signature is not that of this ticket and key.
+     * Nothing where the signature is not that of this ticket and an accepted key.
      *
      * @throws IllegalArgumentException where what is signed is no order that this build knows.
      */
-    public static Optional<NodeOrder> read(final String body, final ScramSha256.Verifier verifier, final String ticket)
+    public static Optional<NodeOrder> read(final String body, final NodeKeys nodeKeys, final String ticket)
     {
         final String[] parts = body.split("\n", 2);
-        if (parts.length < 2 || !MessageDigest.isEqual(parts[0].getBytes(StandardCharsets.UTF_8),
-            signature(verifier, ticket, parts[1]).getBytes(StandardCharsets.UTF_8)))
+        if (parts.length < 2 || nodeKeys.accepted().noneMatch((key) -> MessageDigest.isEqual(
+            parts[0].getBytes(StandardCharsets.UTF_8),
+            signature(key, ticket, parts[1]).getBytes(StandardCharsets.UTF_8))))
         {
             return Optional.empty();
         }
@@ -76,9 +78,9 @@ public record NodeOrder(Step step, Seat seat)
         }
     }
 
-    private static String signature(final ScramSha256.Verifier verifier, final String ticket, final String text)
+    private static String signature(final byte[] key, final String ticket, final String text)
     {
         return HexFormat.of().formatHex(
-            ScramSha256.hmac(ScramSha256.hmac(verifier.serverKey(), "change of members"), ticket + "\n" + text));
+            ScramSha256.hmac(ScramSha256.hmac(key, "change of members"), ticket + "\n" + text));
     }
 }

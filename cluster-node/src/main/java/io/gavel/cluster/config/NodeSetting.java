@@ -39,6 +39,12 @@ public enum NodeSetting
     /** Checks the first operator's password until that is changed. All nodes need the same one. */
     OPERATOR_VERIFIER("gavel.operator.verifier", "SCRAM-SHA-256$iterations:salt$storedKey:serverKey", null, null),
 
+    /** Lets the nodes log on to each other. All nodes need the same one. By default it is taken from the verifier. */
+    NODE_KEY("gavel.node.key", "64 hexadecimal digits", "", ""),
+
+    /** A node key that this node accepts too, while the nodes are given a new one. */
+    ACCEPTED_NODE_KEY("gavel.node.key.accepted", "64 hexadecimal digits", "", ""),
+
     /** Lets event readers read the events. All nodes need the same one. By default it is derived from the verifier. */
     FOLLOWER_KEY("gavel.follower.key", "64 hexadecimal digits", "", ""),
 

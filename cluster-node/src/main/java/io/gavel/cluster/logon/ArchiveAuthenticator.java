@@ -47,12 +47,11 @@ final class ArchiveAuthenticator implements Authenticator
     private Image connecting;
     private long tendedMs;
 
-    ArchiveAuthenticator(
-        final ScramSha256.Verifier verifier, final CredentialDirectory directory, final Strictness strictness)
+    ArchiveAuthenticator(final CredentialDirectory directory, final Strictness strictness)
     {
         this.directory = directory;
         this.strictness = strictness;
-        keys = Map.of(ArchiveCredentials.NODE, List.of(ArchiveCredentials.ofNode(verifier)),
+        keys = Map.of(ArchiveCredentials.NODE, directory.nodeKeys().acceptedCredentials(),
             ArchiveCredentials.FOLLOWER, directory.followerKeys().accepted());
     }
 

@@ -29,9 +29,7 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.exceptions.AeronEvent;
 import io.aeron.logbuffer.Header;
 import io.gavel.cluster.logon.ArchiveAuthenticator.Access;
-import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.EventStream;
-import io.gavel.venue.ScramSha256;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentRunner;
@@ -105,42 +103,23 @@ public final class ArchiveGuard
         errors = context.errorHandler();
     }
 
-    /** Guards an archive that serves 20 feeds. */
-    public static Runnable install(final Archive.Context context, final ScramSha256.Verifier verifier,
-        final CredentialDirectory directory, final Strictness strictness)
-    {
-        return install(context, verifier, directory, strictness, FEEDS_MIN);
-    }
-
     /**
      * Guards an archive that is about to be launched, and gives its replications the node's credentials.
      *
-     * @param context  with its clock and error handler.
-     * @param verifier of the node's configuration.
-     * @param feedsMax replays of feeds at one time, up to {@link #FEEDS_MAX}.
+     * @param context   with its clock and error handler.
+     * @param feedsMax  replays of feeds at one time, up to {@link #FEEDS_MAX}.
+     * @param additions what the node answers in place of the archive; null for nothing.
      * @return what the conductor must run in each cycle.
      */
-    public static Runnable install(
-        final Archive.Context context,
-        final ScramSha256.Verifier verifier,
-        final CredentialDirectory directory,
-        final Strictness strictness,
-        final int feedsMax)
-    {
-        return install(context, verifier, directory, strictness, feedsMax, null);
-    }
-
-    /** The same, with what the node answers in place of the archive; null for nothing. */
-    public static Runnable install(final Archive.Context context, final ScramSha256.Verifier verifier,
-        final CredentialDirectory directory, final Strictness strictness, final int feedsMax,
-        final ArchiveAdditions additions)
+    public static Runnable install(final Archive.Context context, final CredentialDirectory directory,
+        final Strictness strictness, final int feedsMax, final ArchiveAdditions additions)
     {
         final ArchiveGuard guard =
-            new ArchiveGuard(new ArchiveAuthenticator(verifier, directory, strictness), strictness, context, feedsMax);
+            new ArchiveGuard(new ArchiveAuthenticator(directory, strictness), strictness, context, feedsMax);
         context.authenticatorSupplier(() -> guard.authenticator)
             .maxConcurrentReplays(context.maxConcurrentReplays() + feedsMax)
             .authorisationServiceSupplier(() -> (protocolId, actionId, type, principal) -> guard.isAuthorised)
-            .archiveClientContext(new AeronArchive.Context().credentialsSupplier(ArchiveCredentials.ofNode(verifier)))
+            .archiveClientContext(new AeronArchive.Context().credentialsSupplier(directory.nodeKeys().credentials()))
             .recorderThreadFactory(Thread::new)
             .replayerThreadFactory(Thread::new)
             // Only here is the conductor at hand before it reads its first request.

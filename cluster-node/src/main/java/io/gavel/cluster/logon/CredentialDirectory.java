@@ -7,7 +7,6 @@ import io.gavel.engine.participant.Participants;
 import io.gavel.engine.participant.StaffLogons;
 import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;
-import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ScramSha256;
 
 import java.util.ArrayList;
@@ -28,7 +27,7 @@ public final class CredentialDirectory
     private final Map<Integer, Entry> byId = new ConcurrentHashMap<>();
     private final ParticipantCredential operator;
     private final FollowerKeys followerKeys;
-    private final ArchiveCredentials nodeKey;
+    private final NodeKeys nodeKeys;
     private volatile boolean isComplete;
 
     private record Entry(ParticipantCredential credential, Role role, List<Secret> secrets, LogonKind kind)
@@ -47,14 +46,15 @@ public final class CredentialDirectory
      */
     public CredentialDirectory(final ScramSha256.Verifier verifier)
     {
-        this(verifier, new FollowerKeys(verifier, "", ""));
+        this(verifier, new NodeKeys(verifier, "", ""), new FollowerKeys(verifier, "", ""));
     }
 
-    /** The same, with the follower keys of the configuration. */
-    public CredentialDirectory(final ScramSha256.Verifier verifier, final FollowerKeys followerKeys)
+    /** The same, with the keys of the configuration. */
+    public CredentialDirectory(
+        final ScramSha256.Verifier verifier, final NodeKeys nodeKeys, final FollowerKeys followerKeys)
     {
         this.followerKeys = followerKeys;
-        nodeKey = ArchiveCredentials.ofNode(verifier);
+        this.nodeKeys = nodeKeys;
         operator = new ParticipantCredential(Limits.FIRST_OPERATOR_ID, Limits.FIRST_OPERATOR_NAME,
             verifier.iterations(), verifier.salt(), verifier.storedKey(), verifier.serverKey());
         put(operator, Role.OPERATOR);
@@ -176,9 +176,9 @@ public final class CredentialDirectory
         return null != entry && LogonKind.CONSOLE == entry.kind ? Role.OPERATOR : roleOf(participantId);
     }
 
-    ArchiveCredentials nodeKey()
+    NodeKeys nodeKeys()
     {
-        return nodeKey;
+        return nodeKeys;
     }
 
     FollowerKeys followerKeys()

@@ -250,8 +250,7 @@ public final class VenueAuthenticator implements Authenticator
         logon.secret = null == clientFinal || logon.isOfNode() ? null :
             directory.secret(logon.credential.participantId(),
                 (key) -> ScramSha256.verify(key, logon.clientFirst, logon.serverFirst, clientFinal));
-        if (logon.isOfNode() && MessageDigest.isEqual(
-            directory.nodeKey().onChallenge(logon.serverFirst.getBytes(StandardCharsets.UTF_8)), encodedCredentials))
+        if (logon.isOfNode() && provesNodeKey(logon.serverFirst, encodedCredentials))
         {
             logon.principal = NODE_PRINCIPAL;
         }
@@ -265,6 +264,12 @@ public final class VenueAuthenticator implements Authenticator
             // Counted before it is answered, so that guesses that come side by side slow each other down.
             failedLogons.onWrongProof(logon.slot, nowMs);
         }
+    }
+
+    private boolean provesNodeKey(final String challenge, final byte[] answer)
+    {
+        return directory.nodeKeys().acceptedCredentials().stream().anyMatch(
+            (key) -> MessageDigest.isEqual(key.onChallenge(challenge.getBytes(StandardCharsets.UTF_8)), answer));
     }
 
     private static void takeSessionKey(final Logon logon, final String clientFinal)

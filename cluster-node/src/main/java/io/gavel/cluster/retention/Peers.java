@@ -5,7 +5,6 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.exceptions.AeronException;
 import io.gavel.cluster.config.NodeContext;
-import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ConsumerCalls;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
@@ -47,7 +46,7 @@ final class Peers
         for (int i = 0; i < nodes.size(); i++)
         {
             try (AeronArchive archive = ConsumerCalls.connect(ConsumerCalls.context(aeron.get(), nodes.get(i),
-                context.node().host(), ArchiveCredentials.ofNode(context.operatorVerifier()), TIMEOUT_NS), isRunning))
+                context.node().host(), context.nodeKeys().credentials(), TIMEOUT_NS), isRunning))
             {
                 if (null == archive)
                 {

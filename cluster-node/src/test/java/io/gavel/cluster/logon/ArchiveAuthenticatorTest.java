@@ -7,6 +7,7 @@ import io.gavel.venue.ScramSha256;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -48,6 +49,25 @@ class ArchiveAuthenticatorTest
     }
 
     @Test
+    void shouldTakeTheVerifierForTheNodesKeyUntilThatIsChanged()
+    {
+        final String first = HexFormat.of().formatHex(VERIFIER.serverKey());
+
+        assertEquals(List.of("accepted", "refused"), verdictsOnVerifierAndKey("", ""));
+        assertEquals(List.of("accepted", "accepted"), verdictsOnVerifierAndKey("", KEY));
+        assertEquals(List.of("accepted", "accepted"), verdictsOnVerifierAndKey(KEY, first));
+        assertEquals(List.of("refused", "accepted"), verdictsOnVerifierAndKey(KEY, ""));
+    }
+
+    private static List<String> verdictsOnVerifierAndKey(final String key, final String other)
+    {
+        final CredentialDirectory node =
+            new CredentialDirectory(VERIFIER, new NodeKeys(VERIFIER, key, other), new FollowerKeys(VERIFIER, "", ""));
+        return Stream.of(ArchiveCredentials.ofNode(VERIFIER), new NodeKeys(VERIFIER, KEY, "").credentials())
+            .map((caller) -> answers(node, caller).get(1)).toList();
+    }
+
+    @Test
     void shouldGiveNobodyTheSameSaltOnAllNodesOnlyByARandomKey()
     {
         final String derived = ArchiveCredentials.followerKey(VERIFIER);
@@ -74,7 +94,8 @@ class ArchiveAuthenticatorTest
 
     private static CredentialDirectory node(final String key, final String previous)
     {
-        return new CredentialDirectory(VERIFIER, new FollowerKeys(VERIFIER, key, previous));
+        return new CredentialDirectory(
+            VERIFIER, new NodeKeys(VERIFIER, "", ""), new FollowerKeys(VERIFIER, key, previous));
     }
 
     private static List<String> accepted(final CredentialDirectory node, final String... keys)
@@ -98,8 +119,7 @@ class ArchiveAuthenticatorTest
     private static List<String> answers(
         final CredentialDirectory node, final byte[] first, final UnaryOperator<byte[]> response)
     {
-        final ArchiveAuthenticator authenticator =
-            new ArchiveAuthenticator(VERIFIER, node, new Strictness(true, () -> 0));
+        final ArchiveAuthenticator authenticator = new ArchiveAuthenticator(node, new Strictness(true, () -> 0));
         final Session session = new Session(1, new ArrayList<>());
         authenticator.onConnectRequest(1, first, 0);
         authenticator.onRemoteSession(session, authenticator.caller(1));

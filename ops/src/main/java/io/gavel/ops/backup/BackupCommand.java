@@ -160,7 +160,7 @@ public final class BackupCommand extends ServerCommand
     private void begin(final int shardId, final Members members) throws IOException
     {
         final Path own = dirOf(dir, shardId);
-        final BackupContext context = (node != null ? new BackupContext().nodeKey(node.operatorVerifier()) :
+        final BackupContext context = (node != null ? new BackupContext().nodeKey(node.nodeKeys()) :
             new BackupContext().operator(venue.operatorName(output))
             .operatorPassword(venue.password(output, venue.operatorName(output))))
             .host(host)

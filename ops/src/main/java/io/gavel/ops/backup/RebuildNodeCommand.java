@@ -115,7 +115,7 @@ public final class RebuildNodeCommand extends VenueCommand
         final boolean usesKey =
             !venue.namesCaller() && before.stream().allMatch(peer -> peer.document().has("mtu"));
         final BackupContext context = (usesKey ?
-            new BackupContext().nodeKey(NodeConfiguration.settings(config, output).operatorVerifier()) :
+            new BackupContext().nodeKey(NodeConfiguration.settings(config, output).nodeKeys()) :
             new BackupContext().operator(operator).operatorPassword(venue.password(output, operator)))
             .members(peers)
             .dir(dir.toFile())

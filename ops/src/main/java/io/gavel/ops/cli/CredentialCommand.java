@@ -2,6 +2,7 @@ package io.gavel.ops.cli;
 
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.logon.FollowerKeys;
+import io.gavel.cluster.logon.NodeKeys;
 import io.gavel.text.TextFile;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ScramSha256;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Properties;
 
 /** Makes the verifier of a password, which a node's configuration may hold. */
@@ -29,16 +31,20 @@ public final class CredentialCommand extends GavelCommand
     private Path newPasswordFile;
 
     @Option(names = "--config", paramLabel = "FILE",
-        description = "With the NAME follower: print the follower key of the venue that has this node's configuration.")
+        description = "With the NAME follower or node: print that key of the venue that has this node's configuration.")
     private Path config;
 
     @Option(names = "--new",
-        description = "With the NAME follower: print a new random follower key for the nodes' configuration.")
+        description = "With the NAME follower or node: print a new random key for the nodes' configuration.")
     private boolean isNew;
 
     @Override
     public Integer call() throws IOException
     {
+        if ("node".equals(name) && (isNew || config != null))
+        {
+            return printNodeKey();
+        }
         if (isNew)
         {
             return printNewFollowerKey();
@@ -53,6 +59,23 @@ public final class CredentialCommand extends GavelCommand
         output.print(Output.object().put("name", name).put("verifier", verifier),
             "gavel.operator.verifier=" + verifier);
         return 0;
+    }
+
+    private int printNodeKey()
+    {
+        output.refuseIf(isNew && config != null || newPasswordFile != null,
+            "the NAME node goes with either --new or --config, and nothing else");
+        final String key = isNew ? ArchiveCredentials.newNodeKey() : configuredNodeKey();
+        output.print(Output.object().put("nodeKey", key), NodeSetting.NODE_KEY.key() + "=" + key);
+        return 0;
+    }
+
+    private String configuredNodeKey()
+    {
+        final Properties properties = load();
+        final ScramSha256.Verifier verifier = verifier(properties);
+        final String key = properties.getProperty(NodeSetting.NODE_KEY.key(), "");
+        return key.isBlank() ? HexFormat.of().formatHex(new NodeKeys(verifier, "", "").current()) : key.strip();
     }
 
     private int printNewFollowerKey()
@@ -70,12 +93,8 @@ public final class CredentialCommand extends GavelCommand
     {
         output.refuseIf(!"follower".equals(name) || newPasswordFile != null,
             "--config goes with one NAME: ./gavel credential follower --config FILE");
-        if (!Files.isRegularFile(config) || !Files.isReadable(config))
-        {
-            throw wrongConfig("no such file, or no permission to read it");
-        }
         final Properties properties = load();
-        final ScramSha256.Verifier verifier = verifier(properties.getProperty(NodeSetting.OPERATOR_VERIFIER.key(), ""));
+        final ScramSha256.Verifier verifier = verifier(properties);
         try
         {
             final String key =
@@ -92,6 +111,10 @@ public final class CredentialCommand extends GavelCommand
 
     private Properties load()
     {
+        if (!Files.isRegularFile(config) || !Files.isReadable(config))
+        {
+            throw wrongConfig("no such file, or no permission to read it");
+        }
         try
         {
             return TextFile.properties(config);
@@ -102,8 +125,9 @@ public final class CredentialCommand extends GavelCommand
         }
     }
 
-    private ScramSha256.Verifier verifier(final String text)
+    private ScramSha256.Verifier verifier(final Properties properties)
     {
+        final String text = properties.getProperty(NodeSetting.OPERATOR_VERIFIER.key(), "");
         try
         {
             return ScramSha256.Verifier.parse(text);

@@ -11,7 +11,6 @@ import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.venue.VenueHosts;
 import io.gavel.ops.watch.Consumers;
 import io.gavel.ops.watch.VenueStatus;
-import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import picocli.CommandLine.Option;
 
@@ -65,10 +64,10 @@ abstract class MachinesCommand extends GavelCommand
         return run();
     }
 
-    /** Each shard may have a verifier of its own. */
+    /** Each shard may have a node key of its own. */
     Nodes nodesOf(final NodeContext cluster)
     {
-        return new Nodes(cluster.operatorVerifier(), timeout, output::progress);
+        return new Nodes(cluster.nodeKeys(), timeout, output::progress);
     }
 
     abstract int run() throws IOException, InterruptedException;
@@ -131,7 +130,7 @@ abstract class MachinesCommand extends GavelCommand
             return;
         }
         try (NodeArchives archives =
-            new NodeArchives(members, ArchiveCredentials.ofNode(configured.operatorVerifier())))
+            new NodeArchives(members, configured.nodeKeys().credentials()))
         {
             names.forEach(name -> members.nodes().forEach(node -> archives.forgetConsumer(node, name)));
         }

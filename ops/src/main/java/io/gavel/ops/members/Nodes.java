@@ -3,12 +3,12 @@ package io.gavel.ops.members;
 import io.gavel.cluster.NodeState;
 import io.gavel.cluster.config.NodeOrder;
 import io.gavel.cluster.config.Seat;
+import io.gavel.cluster.logon.NodeKeys;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.venue.Members;
-import io.gavel.venue.ScramSha256;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -33,13 +33,13 @@ final class Nodes
     // A node closes its port while it stops or starts, which takes as long as loading its snapshot.
     private static final Duration SILENCE = Duration.ofMinutes(2);
 
-    private final ScramSha256.Verifier verifier;
+    private final NodeKeys keys;
     private final Duration timeout;
     private final Consumer<String> progress;
 
-    Nodes(final ScramSha256.Verifier verifier, final Duration timeout, final Consumer<String> progress)
+    Nodes(final NodeKeys keys, final Duration timeout, final Consumer<String> progress)
     {
-        this.verifier = verifier;
+        this.keys = keys;
         this.timeout = timeout;
         this.progress = progress;
     }
@@ -122,7 +122,7 @@ final class Nodes
             http.setConnectTimeout(POST_TIMEOUT_MS);
             http.setReadTimeout(POST_TIMEOUT_MS);
             http.setDoOutput(true);
-            final byte[] body = order.signed(verifier, ticket).getBytes(StandardCharsets.UTF_8);
+            final byte[] body = order.signed(keys, ticket).getBytes(StandardCharsets.UTF_8);
             // Without a fixed length, the JDK would send it again where the node closes its port before it answers.
             http.setFixedLengthStreamingMode(body.length);
             http.setRequestProperty("Connection", "close");
@@ -133,7 +133,7 @@ final class Nodes
             if (HttpURLConnection.HTTP_ACCEPTED != http.getResponseCode())
             {
                 throw new CommandFailure(node.address() + " refuses the step " + order.step() + ": it has another " +
-                    "gavel.operator.verifier than this command's configuration, or another command is changing it");
+                    "node key than this command's configuration, or another command is changing it");
             }
         }
         catch (final IOException e)

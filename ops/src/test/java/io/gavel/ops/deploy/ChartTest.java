@@ -98,7 +98,7 @@ class ChartTest
         }
 
         assertEquals(Map.of(
-            "node", "follower.key follower.key.previous operator.verifier",
+            "node", "follower.key follower.key.previous node.key node.key.accepted operator.verifier",
             "market-data", "follower.key",
             "client-gateway", "gateway.password master.key master.key.previous pgpass v-gateway-tls",
             "console", "follower.key pgpass v-console-tls",

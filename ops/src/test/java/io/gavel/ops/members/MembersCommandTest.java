@@ -7,9 +7,9 @@ import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeOrder.Step;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.config.Seat;
+import io.gavel.cluster.logon.NodeKeys;
 import io.gavel.ops.Run;
 import io.gavel.ops.cli.CommandFailure;
-import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.released.Calls;
 import io.gavel.ops.venue.FreePorts;
@@ -18,6 +18,7 @@ import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.watch.Consumers;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.schema.Role;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +56,7 @@ class MembersCommandTest
         venue = LocalVenue.start(new VenueContext().nodes(1).withGateway(false).startTimeout(PATIENCE)
             .nodeProperty("gavel.leader.heartbeat.timeout", "2s").nodeProperty("gavel.startup.canvass.timeout", "4s"));
         one = venue.members();
-        nodes = new Nodes(NodeContext.load(venue.nodeConfig(0)).concludeSettings().operatorVerifier(), PATIENCE,
+        nodes = new Nodes(NodeContext.load(venue.nodeConfig(0)).concludeSettings().nodeKeys(), PATIENCE,
             System.out::println);
         addParticipant();
     }
@@ -134,7 +137,7 @@ class MembersCommandTest
     void shouldTakeAnInterruptedChangeBackAndRefuseAStranger() throws Exception
     {
         final Seat seat = Nodes.newestSeat(one).orElseThrow();
-        final Nodes stranger = new Nodes(Secrets.verifier("guess".toCharArray()), PATIENCE, System.out::println);
+        final Nodes stranger = withKey(ArchiveCredentials.newNodeKey());
         assertTrue(assertThrows(CommandFailure.class, () -> stranger.order(one.nodes(), Step.RESTART))
             .getMessage().contains("refuses the step"));
         final Members three = Members.parse(one + "," + freeAddress() + "," + freeAddress());
@@ -148,6 +151,36 @@ class MembersCommandTest
 
         assertTrue(json("members", "resume").path("wasUnfinished").asBoolean());
         addParticipant();
+    }
+
+    @Test
+    void shouldRefuseTheOperatorsVerifierAndGrowWhileTheNodeKeyIsChanged() throws Exception
+    {
+        assertTrue(assertThrows(CommandFailure.class, () -> withKey("").order(one.nodes(), Step.RESTART))
+            .getMessage().contains("refuses the step"));
+        final Path config = venue.nodeConfig(0);
+        final String old = Run.of("credential", "node", "--json", "--config=" + config).json().path("nodeKey").asText();
+        final String next = Run.of("credential", "node", "--json", "--new").json().path("nodeKey").asText();
+        Files.writeString(config, Files.readString(config) + "\ngavel.node.key.accepted=" + next);
+        restart(one.nodes().get(0), NodeState.RUNNING);
+
+        // The first node still shows the old key, and the others show the new one.
+        final Members three = Members.parse(one + "," + freeAddress() + "," + freeAddress());
+        for (final Members.Node node : three.nodes().subList(1, 3))
+        {
+            venue.addNode(node, three, placement -> placement.property(NodeSetting.COPIES_FROM.key(), one.toString())
+                .property(NodeSetting.NODE_KEY.key(), next).property(NodeSetting.ACCEPTED_NODE_KEY.key(), old));
+        }
+        json("members", "set", three.toString());
+        venue.setMembers(three);
+        addParticipant();
+    }
+
+    /** Empty for the key in the operator's verifier. */
+    private Nodes withKey(final String key)
+    {
+        final NodeContext node = NodeContext.load(venue.nodeConfig(0)).concludeSettings();
+        return new Nodes(new NodeKeys(node.operatorVerifier(), key, ""), PATIENCE, System.out::println);
     }
 
     @Test

@@ -132,7 +132,8 @@ public final class VenueContext
         final Map<String, String> nodeKeys = new TreeMap<>(all.nodeKeys());
         if (hasOtherBuild())
         {
-            // Release 0.2.0 refuses this key. Without it, nodes of every build derive the same one.
+            // Earlier releases refuse these keys. Without them, nodes of every build derive the same ones.
+            nodeKeys.remove(NodeSetting.NODE_KEY.key());
             nodeKeys.remove(NodeSetting.FOLLOWER_KEY.key());
         }
         return new VenueSecrets(

@@ -37,6 +37,7 @@ record VenueSecrets(Map<String, String> passwords, Map<String, String> nodeKeys,
         return new VenueSecrets(
             Map.of(VenueFile.OPERATOR, operator, TRADER, Secrets.random(), OTHER_TRADER, Secrets.random()),
             Map.of(NodeSetting.OPERATOR_VERIFIER.key(), Secrets.verifier(operator.toCharArray()).format(),
+            NodeSetting.NODE_KEY.key(), ArchiveCredentials.newNodeKey(),
             NodeSetting.FOLLOWER_KEY.key(), ArchiveCredentials.newFollowerKey()), files);
     }
 
