@@ -147,8 +147,9 @@ public final class InitCommand extends GavelCommand
         output.print(Output.object().put("directory", directory.toString()).put("backupKey", backupKey().toString()),
             directory + " has a backup from its next start on. With several hosts, first copy " +
             VenueFolder.PROCESSES + ", " + BackupSetup.PUBLIC_KEY + " and " + BackupSetup.OPERATORS_FOLDER +
-            " from each host's folder here to that host. If you have edited a host's own " + VenueFolder.PROCESSES +
-            ", add only the last item of the new one to it. Then restart ./gavel up, one host at a time.\n" + keyAdvice().strip());
+            " from each host's folder here to that host. If you have edited a host's own " +
+            VenueFolder.PROCESSES + ", add only the last item of the new one to it. Then restart ./gavel up, one " +
+            "host at a time.\n" + keyAdvice().strip());
         return 0;
     }
 
