@@ -102,14 +102,26 @@ read_options()
     EXPECTED_MODULES=$(expected_modules)
 }
 
+skips_tests()
+{
+    local pattern=' -D(skipTests|maven\.test\.skip)(=true)? '
+    [[ " ${ARGUMENTS[*]} " =~ $pattern ]]
+}
+
+# With these arguments, Maven's output has no totals that the summary can read.
+hides_totals()
+{
+    local pattern=' (-q|--quiet|-l |--log-file|-T|--threads)'
+    [[ " ${ARGUMENTS[*]} " =~ $pattern ]]
+}
+
 # Which modules must have their totals in the logs: all, those that Maven reached, or none.
 expected_modules()
 {
     local arguments=" ${ARGUMENTS[*]} "
-    local chooses_classes=' -D(test=|surefire\.(in|ex)cludes|(skipTests|maven\.test\.skip)(=true)? )'
-    local hides_totals=' (-q|--quiet|-l |--log-file|-T|--threads)'
+    local chooses_classes=' -D(test=|surefire\.(in|ex)cludes)'
     local chooses_modules=' (-pl|--projects|-rf|--resume-from|-N|--non-recursive|-f |--file)'
-    if [[ $arguments =~ $chooses_classes || $arguments =~ $hides_totals ]]; then
+    if [[ $arguments =~ $chooses_classes ]] || skips_tests || hides_totals; then
         echo none
     elif [[ $arguments =~ $chooses_modules ]]; then
         echo reached

@@ -99,6 +99,29 @@ list_untested_modules()
     done
 }
 
+# Usage: verdict STATUS TESTS SKIPPED. The last words of the summary.
+verdict()
+{
+    if [ "$1" -ne 0 ]; then
+        echo FAILED
+    elif [ "$2" -gt "$3" ] || [ -f "$RUN/next-schemas.out" ]; then
+        echo passed
+    elif hides_totals; then
+        echo "Maven succeeded, but its arguments hide whether any test ran"
+    else
+        echo 'no test ran'
+    fi
+}
+
+# Usage: check_choice_matched TESTS. Maven finds no fault in a choice of tests that matches none.
+check_choice_matched()
+{
+    [ "$1" -eq 0 ] && [ ! -s "$RUN/skipped" ] && [ ! -f "$RUN/next-schemas.out" ] || return 0
+    [ "$IS_PICKED" = true ] || [ -n "$ONLY" ] || return 0
+    [ "$IS_RESUMED" = true ] || skips_tests || hides_totals ||
+        echo 'no test ran, as none matches the arguments: check the names in -Dtest, -Dgroups, -pl or --only'
+}
+
 # Usage: summarize STATUS. Ends with the totals, and returns 1 if that status or the logs show any fault.
 summarize()
 {
@@ -115,6 +138,7 @@ summarize()
     fi
     # After another fault, such as the compiler's, this list would only hide the cause.
     [ -s "$RUN/faults" ] || list_untested_modules >"$RUN/faults"
+    [ -s "$RUN/faults" ] || check_choice_matched "$tests" >"$RUN/faults"
     if [ -s "$RUN/faults" ] || [ $((failures + errors)) -gt 0 ]; then
         status=1
     fi
@@ -130,7 +154,7 @@ summarize()
             "$tests" "$failures" "$errors" "$skipped" "$flakes" "$([ "$status" -eq 0 ] && echo true || echo false)"
     else
         printf 'gavel test: %d tests, %d failures, %d errors, %d skipped, %d flaky: %s\n' \
-            "$tests" "$failures" "$errors" "$skipped" "$flakes" "$([ "$status" -eq 0 ] && echo passed || echo FAILED)"
+            "$tests" "$failures" "$errors" "$skipped" "$flakes" "$(verdict "$status" "$tests" "$skipped")"
     fi
     return "$status"
 }

@@ -113,7 +113,9 @@ class ReferencePagesTest
         {
             page.append("\n```text\n").append(footer).append("\n```\n");
         }
-        spec.subcommands().forEach((word, below) -> command(name + " " + word, below.getCommandSpec()));
+        spec.subcommands().values().stream().map(CommandLine::getCommandSpec)
+            .filter(below -> !below.usageMessage().hidden())
+            .forEach(below -> command(name + " " + below.name(), below));
     }
 
     private static List<ArgSpec> venueOptions(final CommandSpec spec)

@@ -467,12 +467,12 @@ final class ClientCore implements ShardCore
         Listing instrument = instruments.get(OrderChecks.symbol(symbol));
         if (instrument == null)
         {
-            instruments();
+            final List<Listing> listed = instruments();
             instrument = instruments.get(symbol);
-        }
-        if (instrument == null)
-        {
-            throw new UnknownSymbolException(symbol);
+            if (instrument == null)
+            {
+                throw new UnknownSymbolException(symbol, listed.stream().map(Listing::symbol).toList());
+            }
         }
         return instrument;
     }
@@ -483,12 +483,12 @@ final class ClientCore implements ShardCore
         Asset asset = instruments.asset(AdminChecks.symbol(symbol));
         if (asset == null)
         {
-            await(ask(Queries.assets()));
+            final List<Asset> listed = await(ask(Queries.assets()));
             asset = instruments.asset(symbol);
-        }
-        if (asset == null)
-        {
-            throw new UnknownSymbolException(symbol);
+            if (asset == null)
+            {
+                throw new UnknownSymbolException(symbol, listed.stream().map(Asset::symbol).toList());
+            }
         }
         return asset;
     }

@@ -28,7 +28,7 @@ record FormerSymbol(Asset asset, int assetVersion)
         final long owners = named.stream().map(CorporateActionNotice::assetId).distinct().count();
         if (version == 0 ? owners != 1 : version > named.size())
         {
-            throw new UnknownSymbolException(symbol);
+            throw new UnknownSymbolException(symbol, assets.stream().map(Asset::symbol).toList());
         }
         // A payment of version n was made just before the symbol's n-th action.
         final CorporateActionNotice next = named.get(Math.max(0, version - 1));

@@ -17,6 +17,7 @@ import io.gavel.ops.backup.RestoreCommand;
 import io.gavel.ops.capacity.CapacityCommand;
 import io.gavel.ops.capacity.PlanCommand;
 import io.gavel.ops.carry.UpgradeCommand;
+import io.gavel.ops.cli.AccountArgument;
 import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.CompletionCommand;
 import io.gavel.ops.cli.ContextCommand;
@@ -25,6 +26,7 @@ import io.gavel.ops.cli.DistCommand;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Examples;
+import io.gavel.ops.cli.HelpWord;
 import io.gavel.ops.cli.ModuleCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Tasks;
@@ -85,6 +87,7 @@ import io.gavel.ops.upgrade.ActivateCommand;
 import io.gavel.ops.upgrade.StrictCommand;
 import io.gavel.ops.venue.AlertsCommand;
 import io.gavel.ops.venue.CertificateCommand;
+import io.gavel.ops.venue.DownCommand;
 import io.gavel.ops.venue.GatewayCommand;
 import io.gavel.ops.venue.InitCommand;
 import io.gavel.ops.venue.KitCommand;
@@ -132,6 +135,7 @@ import java.util.function.Function;
         SandboxCommand.class,
         InitCommand.class,
         UpCommand.class,
+        DownCommand.class,
         ApplyCommand.class,
         ExportCommand.class,
         NodeCommand.class,
@@ -215,7 +219,8 @@ import java.util.function.Function;
     },
     footer = {
         "",
-        "Every command has --help, and --json for one JSON document on standard output."
+        "./gavel help COMMAND, or --help after a command, explains that command.",
+        "Every command takes --json, and then prints one JSON document on standard output."
     })
 public final class Gavel implements Runnable
 {
@@ -296,6 +301,7 @@ public final class Gavel implements Runnable
         final CommandLine commandLine = new CommandLine(new Gavel(), new Factory(connector, caller));
         ModuleCommand.addTo(commandLine);
         Tasks.addTo(commandLine);
+        HelpWord.addTo(commandLine);
         return configure(commandLine, out, err, caller);
     }
 
@@ -309,6 +315,7 @@ public final class Gavel implements Runnable
             .registerConverter(Long.TYPE, whole)
             .registerConverter(BigDecimal.class, converter(BigDecimal::new, "no number: write it as 320.14"))
             .registerConverter(URI.class, converter(URI::create, "no address: expected http://host:port/"))
+            .registerConverter(AccountArgument.class, text -> Errors.converted(text, AccountArgument::parse))
             .registerConverter(Duration.class, new DurationConverter())
             .registerConverter(Instant.class, new InstantConverter())
             .setColorScheme(Help.defaultColorScheme(caller.hasColour() ? Help.Ansi.ON : Help.Ansi.OFF))

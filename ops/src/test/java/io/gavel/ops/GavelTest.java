@@ -266,6 +266,10 @@ class GavelTest
     {
         for (final CommandLine each : command.getSubcommands().values())
         {
+            if (each.getCommandSpec().usageMessage().hidden())
+            {
+                continue;
+            }
             final String name = each.getCommandSpec().qualifiedName(" ");
             final List<String> examples = each.getUsageMessage().lines().map(String::strip)
                 .dropWhile(line -> !"Examples:".equals(line)).skip(1).toList();
@@ -273,19 +277,49 @@ class GavelTest
             for (final String example : examples)
             {
                 assertTrue(example.startsWith("./" + name), name + ": " + example);
-                assertDoesNotThrow(() -> Run.parse(Run.words(example.substring("./gavel ".length()))), example);
+                final String call = example.substring("./gavel ".length()).replace("VERSION", "2");
+                assertDoesNotThrow(() -> Run.parse(Run.words(call)), example);
             }
             checkExamples(each);
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"statuss, status", "order lst, list", "participant ad bob, add", "status --jsn, --json"})
+    @CsvSource({"statuss, status", "order lst, list", "participant ad bob, add", "status --jsn, --json",
+        "stauts, status", "stop, down", "order nwe, new", "status --vneue=x, --venue", "help stauts, status",
+        "help order lsit, list", "order help, --help"})
     void shouldNameWhatWasProbablyMeant(final String typed, final String meant)
     {
         final Run run = Run.of(typed.split(" "));
         assertEquals(2, run.status());
         assertTrue(run.err().contains(": did you mean " + meant + "? (see "), run.err());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nonsense", "order shred", "status --stupendous", "status extra", "order cancel abc",
+        "account deposit 1 much USD", "account deposit 99999999999999999999 1 USD", "phase set 0 NOON --why x"})
+    void shouldNeitherGuessWildlyNorCountArguments(final String typed)
+    {
+        final Run run = Run.of(typed.split(" "));
+        assertEquals(2, run.status());
+        assertFalse(run.err().contains("did you mean") || run.err().contains("index"), run.err());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "order", "order new"})
+    void shouldTakeHelpAsAWord(final String command)
+    {
+        final Run run = Run.of(Run.words("help " + command));
+        assertEquals(0, run.status(), run.err());
+        assertEquals(Run.of(Run.words(command + " --help")).out(), run.out());
+    }
+
+    @Test
+    void shouldShowOneNameForOpeningAnAccountAndTakeBoth()
+    {
+        assertFalse(Run.of("account", "--help").out().contains("create"));
+        assertFalse(Run.of("account").err().contains("create"));
+        assertDoesNotThrow(() -> Run.parse("account", "create", "--for", "bob"));
     }
 
     @Test

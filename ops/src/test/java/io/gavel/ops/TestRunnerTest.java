@@ -29,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class TestRunnerTest
 {
     private static final Path PROJECT = Path.of("").toAbsolutePath().getParent();
+    private static final String TOTALS = "echo '[INFO] Tests run: 3, Failures: 0, Errors: 0, Skipped: 0'";
 
     @TempDir
     private Path temporary;
@@ -120,6 +121,7 @@ class TestRunnerTest
         """)
     void shouldLeaveOutTheTagsOfOtherTiers(final String arguments, final String excluded) throws Exception
     {
+        mavenDoes(TOTALS);
         final Ended ended = test(arguments);
 
         assertEquals(0, ended.status, ended::toString);
@@ -207,8 +209,6 @@ class TestRunnerTest
         -Dtest=SomeTest     | reached schema; tested admin 3                              | ""
         --only leader-kill  | reached schema; tested admin 3                              | ""
         --only next-schemas | true                                                        | ""
-        -DskipTests         | reached schema; reached admin                               | ""
-        -q                  | true                                                        | ""
         """)
     void shouldFailIfAModuleIsLeftOutUnasked(final String arguments, final String commands, final String untested)
         throws Exception
@@ -224,6 +224,24 @@ class TestRunnerTest
 
         assertEquals(untested.isEmpty() ? 0 : 1, ended.status, ended::toString);
         ended.assertSays(untested.isEmpty() ? "flaky: passed" : "Failures:\n  the module " + untested + " was not");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        -DskipTests                   | 0 | flaky: no test ran
+        -DskipTests -pl schema        | 0 | flaky: no test ran
+        --only leader-kill --resume   | 0 | flaky: no test ran
+        -q -Dtest=SomeTest            | 0 | hide whether any test ran
+        -Dtest=MisspeltTest           | 1 | no test ran, as none matches
+        --only leader-kil             | 1 | no test ran, as none matches
+        """)
+    void shouldSayThatNoTestRan(final String arguments, final int status, final String words) throws Exception
+    {
+        script(root.resolve("schema/src/test/java/io/SomeTest.java"), "");
+        final Ended ended = test(arguments);
+
+        assertEquals(status, ended.status, ended::toString);
+        ended.assertSays(words);
     }
 
     @Test
@@ -273,7 +291,7 @@ class TestRunnerTest
     @Test
     void shouldRunByNameAndFailOnANameThatFindsNothing() throws Exception
     {
-        mavenDoes("ran CrashTest 0");
+        mavenDoes("ran CrashTest 0; " + TOTALS);
         final Ended ended = test("--only CrashTest,leader-kill,mixed");
 
         assertEquals(0, ended.status, ended::toString);

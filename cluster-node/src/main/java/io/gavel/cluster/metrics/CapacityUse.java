@@ -67,7 +67,7 @@ public final class CapacityUse
 
     public void register(final Meters meters)
     {
-        meters.gauge("gavel_capacity_bytes", "Memory that the state may take; 0 below behaviour 5.",
+        meters.gauge("gavel_capacity_bytes", "Memory that the state may take; 0 while the venue has no capacity set.",
             () -> capacityBytes);
         meters.gauge("gavel_capacity_used_bytes", "What all tables hold.", () -> usedBytes);
         meters.gauge("gavel_capacity_needed_bytes", "The least capacity with each table within its share.",

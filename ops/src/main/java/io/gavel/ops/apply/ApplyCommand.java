@@ -50,8 +50,8 @@ public final class ApplyCommand extends VenueCommand
     private boolean isDryRun;
 
     @Option(names = "--secrets", paramLabel = "DIR",
-        description = "Has the passwords of new participants and FIX sessions; missing ones are made there " +
-        "(default: secrets beside FILE).")
+        description = "The folder with the passwords of new participants and FIX sessions. Missing passwords are " +
+        "made and stored there (default: secrets beside FILE).")
     private Path secrets;
 
     @Mixin

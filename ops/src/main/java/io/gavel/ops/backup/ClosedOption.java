@@ -9,8 +9,9 @@ import java.util.Locale;
 /** Whether a venue that has lost its newest commands comes back closed. */
 public final class ClosedOption
 {
-    @Option(names = "--closed", description = "Nobody trades or withdraws until ./gavel open. Needs behaviour 22 " +
-        "(default: a terminal asks; otherwise the venue trades at once).")
+    @Option(names = "--closed",
+        description = "Nobody trades or withdraws until ./gavel open (default: a terminal asks; otherwise the venue " +
+        "trades at once).")
     private boolean isGiven;
 
     /** Asks a person who has not given the option, unless he has forbidden questions. */

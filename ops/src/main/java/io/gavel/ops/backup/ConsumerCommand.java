@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
 import java.io.IOException;
 
 /** Shows and drops the names for which the nodes keep log and events. */
-@Command(name = "consumer", description = "List or forget the named consumers, which hold retention back.",
+@Command(name = "consumer",
+    description = "List or forget the consumers: the readers for which the nodes keep old events.",
     subcommands = {ConsumerCommand.ListCommand.class, ConsumerCommand.ForgetCommand.class})
 public final class ConsumerCommand extends CommandGroup
 {
@@ -59,7 +60,8 @@ public final class ConsumerCommand extends CommandGroup
         @Mixin
         private ShardOption cluster;
 
-        @Parameters(paramLabel = "NAME", converter = ConsumerOption.Name.class, description = "As list shows it.")
+        @Parameters(paramLabel = "NAME", converter = ConsumerOption.Name.class,
+            description = "The consumer's name, as consumer list shows it.")
         private String name;
 
         @Override

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Lists the restrictions that the last restore has lost, and repeats them. */
-@Command(name = "lost", description = "List the halts, kills and ends of access that a restore has lost; repeat them.",
+@Command(name = "lost", description = "List the halts, kills and lock-outs that a restore has lost, and repeat them.",
     footer = {"", "It knows only what its sources have seen. ./gavel status warns until --repeat has succeeded."})
 public final class LostCommand extends VenueCommand
 {

@@ -57,7 +57,9 @@ public final class CapacityCommand extends CommandGroup
     }
 
     /** Shows it. */
-    @Command(name = "show", description = "Show the capacity, the heaviest participant, and each bound's time left.")
+    @Command(name = "show",
+        description = "Show the capacity, the participant who uses most of it, and how long it will take to reach " +
+        "each limit.")
     static final class Show extends VenueCommand
     {
         @Mixin

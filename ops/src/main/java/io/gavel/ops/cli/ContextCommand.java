@@ -21,7 +21,7 @@ public final class ContextCommand extends CommandGroup
         "that of --participant, which is asked for where it is not known.")
     static final class Add extends VenueCommand
     {
-        @Parameters(index = "0", paramLabel = "NAME", description = "Of the new context.")
+        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the new context.")
         private String name;
 
         @Override
@@ -38,7 +38,7 @@ public final class ContextCommand extends CommandGroup
     @Command(name = "use", description = "Send the commands that name no venue to this one.")
     static final class Use extends GavelCommand
     {
-        @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "Of the context.")
+        @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "The context's name.")
         private String name;
 
         @Option(names = "--none", description = "Use no context: commands go to the demo that runs.")
@@ -96,7 +96,7 @@ public final class ContextCommand extends CommandGroup
     @Command(name = "remove", description = "Forget a context and its passwords.")
     static final class Remove extends GavelCommand
     {
-        @Parameters(index = "0", paramLabel = "NAME", description = "Of the context.")
+        @Parameters(index = "0", paramLabel = "NAME", description = "The context's name.")
         private String name;
 
         @Override

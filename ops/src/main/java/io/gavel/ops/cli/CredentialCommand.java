@@ -25,7 +25,7 @@ public final class CredentialCommand extends GavelCommand
     private String name;
 
     @Option(names = "--new-password-file", paramLabel = "FILE",
-        description = "Its first line is the password (default: asked for, or standard input).")
+        description = "A file whose first line is the password (default: asked for, or standard input).")
     private Path newPasswordFile;
 
     @Option(names = "--config", paramLabel = "FILE",

@@ -23,6 +23,8 @@ public final class Examples
         init venue --hosts host1,host2,host3 --standby far1,far2,far3 --wireguard
         up venue
         up venue/host1 --for 60s
+        down
+        down venue
         apply venue/market.yaml --dry-run
         apply listings.csv --why "new listings"
         apply brokers.csv --list participants --secrets passwords
@@ -72,7 +74,7 @@ public final class Examples
         plan --orders-per-day 1e9 --symbols 100 --users 10000 --keep 30d
         capacity show
         capacity set 6g --why "the nodes have 10g of heap now"
-        activate 2 --why "release 7"
+        activate VERSION --why "every node runs the new release"
         strict on --why "all brokers have upgraded"
         strict off --why "one broker went back"
         upgrade --from /var/lib/gavel/node0 --to /var/lib/gavel/node0-new
@@ -128,9 +130,9 @@ public final class Examples
         order list --participant bob --symbol AAPL
         account show
         account list
-        account create --for bob
+        account add --for bob
         account deposit 5 250000.00 USD --why "wire 88-1"
-        account deposit 5 100 AAPL --why "transfer in"
+        account deposit bob 100 AAPL --why "transfer in"
         account withdraw 5 1000.00 USD --why "wire 88-2"
         account transfer 5 6 50.00 USD --why "as bob asked"
         account status 5 SUSPENDED --why "identity in doubt"

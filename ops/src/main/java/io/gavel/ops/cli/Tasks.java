@@ -12,7 +12,7 @@ import java.util.Map;
 public final class Tasks
 {
     private static final String GROUPS = """
-        Start a venue: demo sandbox plan init up
+        Start and stop a venue: demo sandbox plan init up down
         Set up the market: apply export asset instrument calendar day-roll collar fees corporate-action
         Let people in: participant staff proposal account funding limit key credential certificate kit
         Trade: order why book trades itch fix broker maker

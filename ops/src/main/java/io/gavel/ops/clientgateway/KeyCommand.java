@@ -199,7 +199,7 @@ public final class KeyCommand extends CommandGroup
     {
         private static final int LIMIT_MAX = 65_536;
 
-        @Option(names = "--after", paramLabel = "KEY", description = "Begin behind this key.")
+        @Option(names = "--after", paramLabel = "KEY", description = "Continue the list after this key.")
         private String afterKeyId = "";
 
         @Option(names = "--limit", paramLabel = "N", defaultValue = "" + LIMIT_MAX,

@@ -53,10 +53,11 @@ public final class FixCommand extends CommandGroup
         @Parameters(index = "1", paramLabel = "SIDE", description = "buy or sell.")
         private Side side;
 
-        @Parameters(index = "2", paramLabel = "QUANTITY", description = "Of the base asset.")
+        @Parameters(index = "2", paramLabel = "QUANTITY", description = "How much of the base asset to trade.")
         private BigDecimal quantity;
 
-        @Parameters(index = "3", arity = "0..1", paramLabel = "PRICE", description = "None for a market order.")
+        @Parameters(index = "3", arity = "0..1", paramLabel = "PRICE",
+            description = "The limit price. Leave it out for a market order.")
         private BigDecimal price;
 
         @Option(names = "--id", paramLabel = "CLORDID", description = "The order's ClOrdID (default: a new one).")

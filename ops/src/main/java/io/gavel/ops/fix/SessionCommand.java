@@ -92,7 +92,7 @@ final class SessionCommand extends CommandGroup
         private boolean isDropCopy;
 
         @Option(names = "--versions", split = ",", defaultValue = "FIX42,FIX44,FIX50SP2", paramLabel = "VERSION",
-            description = "Those that it may speak (default: ${DEFAULT-VALUE}).")
+            description = "The FIX versions that the session may use (default: ${DEFAULT-VALUE}).")
         private Set<FixVersion> versions;
 
         @Option(names = "--heartbeat", paramLabel = "SECONDS",

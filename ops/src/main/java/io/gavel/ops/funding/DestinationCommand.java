@@ -42,11 +42,12 @@ final class DestinationCommand extends CommandGroup
     /** The arguments that name a destination. A mixin. */
     static final class Place
     {
-        @Parameters(index = "0", paramLabel = "ASSET", description = "Its symbol.")
+        @Parameters(index = "0", paramLabel = "ASSET", description = "The asset's symbol.")
         private String asset;
 
         @Parameters(index = "1", paramLabel = "ADDRESS",
-            description = "It stays in the log for good: for a bank account, give the custodian's token for it.")
+            description = "Where withdrawals go. The address stays in the venue's log for ever, so for a bank " +
+            "account give the custodian's token for it, and not its number.")
         private String address;
 
         @Option(names = "--tag", paramLabel = "TAG", description = "The memo that some addresses need.")

@@ -8,6 +8,7 @@ import io.gavel.ops.action.Change;
 import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.FundingChanges;
 import io.gavel.ops.action.PaymentList;
+import io.gavel.ops.cli.AccountArgument;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.QueryCommand;
 import io.gavel.schema.PaymentStatus;
@@ -16,13 +17,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.function.UnaryOperator;
 
 /** The commands of staff and of custodians on one payment. An operator may stand in for a custodian. */
 final class PaymentCommands
 {
-    static final String ID = "Its id, as 'funding list' shows it.";
+    static final String ID = "The payment's id, as 'funding list' shows it.";
 
     private static final String VERSION = "The asset's version when the money moved: see 'funding terms'.";
 
@@ -78,7 +80,9 @@ final class PaymentCommands
         }
     }
 
-    @Command(name = "take", description = "As the custodian or an operator, take a withdrawal before you pay it.")
+    @Command(name = "take",
+        description = "As the custodian or an operator, claim a withdrawal before you pay it. The trader can then no " +
+        "longer cancel it.")
     static final class Take extends OnWithdrawal
     {
         @Override
@@ -91,7 +95,8 @@ final class PaymentCommands
     @Command(name = "complete", description = "As the custodian or an operator, book a taken withdrawal as paid.")
     static final class Complete extends OnWithdrawal
     {
-        @Option(names = "--reference", required = true, paramLabel = "TEXT", description = "The bank's or the chain's.")
+        @Option(names = "--reference", required = true, paramLabel = "TEXT",
+            description = "The bank's or blockchain's reference of the payment.")
         private String reference;
 
         @Option(names = "--asset-version", paramLabel = "N", description = VERSION)
@@ -107,7 +112,7 @@ final class PaymentCommands
     @Command(name = "fail", description = "As the custodian or an operator, say that a withdrawal will never be paid.")
     static final class Fail extends OnWithdrawal
     {
-        @Option(names = "--reference", paramLabel = "TEXT", description = "The bank's, if it gave one.")
+        @Option(names = "--reference", paramLabel = "TEXT", description = "The bank's reference, if it gave one.")
         private String reference = "";
 
         @Override
@@ -126,17 +131,19 @@ final class PaymentCommands
     @Command(name = "deposit", description = "As the custodian or an operator, report a deposit. It is safe to repeat.")
     static final class Deposit extends OperatorCommand
     {
-        @Parameters(index = "0", paramLabel = "ACCOUNT", description = "The account's id.")
-        private long accountId;
+        @Parameters(index = "0", paramLabel = "ACCOUNT", description = AccountArgument.HELP)
+        private AccountArgument account;
 
-        @Parameters(index = "1", paramLabel = "AMOUNT", description = "With at most the asset's decimals.")
+        @Parameters(index = "1", paramLabel = "AMOUNT",
+            description = "The amount, with no more decimals than the asset has.")
         private BigDecimal amount;
 
-        @Parameters(index = "2", paramLabel = "ASSET", description = "Its symbol.")
+        @Parameters(index = "2", paramLabel = "ASSET", description = "The asset's symbol.")
         private String asset;
 
         @Option(names = "--reference", required = true, paramLabel = "TEXT",
-            description = "The bank's or the chain's, which none of its other deposits of the asset has.")
+            description = "The bank's or blockchain's reference. It must be unique among this custodian's deposits " +
+            "of the asset.")
         private String reference;
 
         @Option(names = "--status", defaultValue = "CREDITED", paramLabel = "STATUS",
@@ -149,6 +156,14 @@ final class PaymentCommands
 
         @Option(names = "--asset-version", paramLabel = "N", description = VERSION)
         private int version;
+
+        private long accountId;
+
+        @Override
+        protected void check() throws IOException, InterruptedException
+        {
+            accountId = account.id(venue, output);
+        }
 
         @Override
         protected String plan()

@@ -34,13 +34,15 @@ final class PaymentListCommand extends QueryCommand
 {
     private static final int ROWS = 1_000;
 
-    @Option(names = "--of", paramLabel = "NAME", description = "All of this trader, newest first: name or id.")
+    @Option(names = "--of", paramLabel = "NAME",
+        description = "List all payments of this trader (name or id), newest first.")
     private String trader;
 
-    @Option(names = "--all", description = "Everybody's, also those that have ended, by their last change.")
+    @Option(names = "--all",
+        description = "List everybody's payments, also those that have ended, in the order of their last change.")
     private boolean isAll;
 
-    @Option(names = "--asset", paramLabel = "ASSET", description = "Only those in this asset.")
+    @Option(names = "--asset", paramLabel = "ASSET", description = "Only payments in this asset.")
     private String asset;
 
     @Option(names = "--cursor", paramLabel = "CURSOR", description = "Go on where a long list has stopped.")

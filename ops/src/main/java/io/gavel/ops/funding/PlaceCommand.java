@@ -26,7 +26,8 @@ import java.util.List;
     footer = { "", "The venue corrects the shares and the dividends. It is safe to repeat, also with another place." })
 final class PlaceCommand extends OperatorCommand
 {
-    @Parameters(arity = "1..*", paramLabel = "PAYMENT", description = "Their ids, as 'funding review' shows them.")
+    @Parameters(arity = "1..*", paramLabel = "PAYMENT",
+        description = "The payments' ids, as 'funding review' shows them.")
     private List<Long> paymentIds;
 
     @Option(names = "--before", paramLabel = "ACTION", description = "The id of the first action after they were paid.")

@@ -43,13 +43,13 @@ import java.util.concurrent.CompletableFuture;
     footer = {
         "",
         "It is safe to repeat. Run it without --end first, and check that the withdrawals which it lists as unpaid",
-        "really are. docs/operating/funding.md has the file's columns."
+        "really are. docs/operating/payments-after-a-restore.md has the file's columns."
     })
 final class ReconcileCommand extends OperatorCommand
 {
     private static final int SHOWN_MAX = 1_000;
 
-    @Parameters(index = "0", paramLabel = "ASSET", description = "Its symbol.")
+    @Parameters(index = "0", paramLabel = "ASSET", description = "The asset's symbol.")
     private String symbol;
 
     @Parameters(index = "1", paramLabel = "FILE",
@@ -64,10 +64,10 @@ final class ReconcileCommand extends OperatorCommand
         description = "The rows are from before a rename, and their versions count under this symbol.")
     private String formerSymbol;
 
-    @Option(names = "--own", description = "It is staff's list, of what it has booked, paid or declined by hand.")
+    @Option(names = "--own", description = "FILE lists what the venue's staff has booked, paid or declined by hand.")
     private boolean isOwn;
 
-    @Option(names = "--custodian", paramLabel = "NAME", description = "It is this custodian's list.")
+    @Option(names = "--custodian", paramLabel = "NAME", description = "FILE is the list of this custodian.")
     private String custodian;
 
     @Option(names = "--end", description = "The list is whole: end its owner's part of the wait. Without --own " +

@@ -30,7 +30,8 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
 /** Staff's part of the wait after a restore. */
-@Command(name = "review", description = "After a restore, list the withdrawals that wait, and end staff's part of it.",
+@Command(name = "review",
+    description = "After a restore, list the withdrawals that are held back, and record that staff has checked them.",
     footer = {
         "",
         "Before --end, book what staff has paid by hand (funding reconcile --own), and repeat the declines,",

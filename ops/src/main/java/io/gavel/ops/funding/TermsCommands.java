@@ -39,21 +39,23 @@ final class TermsCommands
     @Command(name = "set", description = "Give an asset a custodian and terms. What you leave out stays as it is.")
     static final class Set extends OperatorCommand
     {
-        @Parameters(index = "0", paramLabel = "ASSET", description = "Its symbol.")
+        @Parameters(index = "0", paramLabel = "ASSET", description = "The asset's symbol.")
         private String asset;
 
         @Option(names = "--custodian", paramLabel = "NAME",
             description = "A participant of the role CUSTODIAN, or none, which stops new withdrawals.")
         private String custodian;
 
-        @Option(names = "--minimum", paramLabel = "AMOUNT", description = "Of a withdrawal (at first: 0).")
+        @Option(names = "--minimum", paramLabel = "AMOUNT",
+            description = "The smallest amount of a withdrawal (at first: 0).")
         private BigDecimal minimum;
 
-        @Option(names = "--fee", paramLabel = "AMOUNT", description = "On top of each withdrawal (at first: 0).")
+        @Option(names = "--fee", paramLabel = "AMOUNT",
+            description = "The fee that is charged on top of each withdrawal (at first: 0).")
         private BigDecimal fee;
 
         @Option(names = "--day-limit", paramLabel = "AMOUNT",
-            description = "Of a trader's withdrawals in a day of UTC, or none (at first: none).")
+            description = "The most that a trader may withdraw in a day (UTC), or none (at first: none).")
         private String dayLimit;
 
         @Option(names = "--approval-above", paramLabel = "AMOUNT",
@@ -61,11 +63,13 @@ final class TermsCommands
         private String approvalAbove;
 
         @Option(names = "--destination-wait", paramLabel = "DURATION",
-            description = "Until a new destination may be used: 0s to 365d (at first: 24h).")
+            description = "How long a trader must wait before withdrawing to a new destination: 0s to 365d (at " +
+            "first: 24h).")
         private String destinationWait;
 
-        @Option(names = "--custodian-day-limit", paramLabel = "AMOUNT", description = "Of what the custodian credits " +
-            "in a day, and again of what it takes and reverses, or none (at first: none).")
+        @Option(names = "--custodian-day-limit", paramLabel = "AMOUNT",
+            description = "The most that the custodian may credit in a day, or none. The same limit applies " +
+            "separately to what it takes and reverses (at first: none).")
         private String custodianDayLimit;
 
         @Override

@@ -6,12 +6,14 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.Withdrawal;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.FundingChanges;
+import io.gavel.ops.cli.AccountArgument;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.trading.OrderDocuments;
+import io.gavel.ops.trading.Shortfall;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -51,20 +53,23 @@ final class TraderCommands
         @Parameters(index = "0", paramLabel = "AMOUNT", description = "What the destination gets. A fee is on top.")
         private BigDecimal amount;
 
-        @Parameters(index = "1", paramLabel = "ASSET", description = "Its symbol.")
+        @Parameters(index = "1", paramLabel = "ASSET", description = "The asset's symbol.")
         private String asset;
 
-        @Parameters(index = "2", paramLabel = "ADDRESS", description = "That of one of the trader's destinations.")
+        @Parameters(index = "2", paramLabel = "ADDRESS",
+            description = "The address of one of the trader's registered destinations.")
         private String address;
 
-        @Option(names = "--tag", paramLabel = "TAG", description = "That of the destination, if it has one.")
+        @Option(names = "--tag", paramLabel = "TAG", description = "The destination's tag, if it has one.")
         private String tag = "";
 
-        @Option(names = "--account", paramLabel = "ID", description = "From this one (default: the trader's only one).")
-        private long accountId;
+        @Option(names = "--account", paramLabel = "ACCOUNT",
+            description = "The account that pays: its id, or its trader's name (default: the trader's only account).")
+        private AccountArgument account = AccountArgument.NONE;
 
         @Option(names = "--id", paramLabel = "TEXT",
-            description = "Up to 36 characters. With the same one it is done once (default: a random one).")
+            description = "Your id for this withdrawal, of up to 36 characters. A repeat with the same id does not " +
+            "withdraw twice (default: a random one).")
         private String clientId;
 
         @Override
@@ -74,13 +79,15 @@ final class TraderCommands
             {
                 final FundingDesk desk = FundingCommand.desk(client);
                 final String keyId = keyToWithdraw(client);
+                final long accountId = OrderDocuments.accountOf(client, account.id(client));
                 final Withdrawal withdrawal = new Withdrawal(clientId == null ? UUID.randomUUID().toString() : clientId,
-                    OrderDocuments.accountOf(client, accountId), asset, amount, address, tag);
+                    accountId, asset, amount, address, tag);
                 if (clientId == null)
                 {
                     output.progress("if no answer comes, repeat it with --id " + withdrawal.clientId());
                 }
-                print(output, desk, AdminReports.resultOf(desk.withdraw(withdrawal, keyId)));
+                print(output, desk,
+                    Shortfall.beforeFee(accountId, asset, amount).resultOf(client, desk.withdraw(withdrawal, keyId)));
                 return 0;
             }
         }

@@ -62,11 +62,11 @@ final class ListenCommand extends VenueCommand
     private String networkInterface;
 
     @Option(names = "--request-servers", paramLabel = "HOST:PORT,...",
-        description = "Who retransmits (default: the gateway, or nobody with --lines).")
+        description = "The servers that send lost messages again (default: the gateway, or nobody with --lines).")
     private String requestServers;
 
     @Option(names = "--snapshot-servers", paramLabel = "HOST:PORT,...",
-        description = "Who serves snapshots (default: the gateway, or nobody with --lines).")
+        description = "The servers that send snapshots of the books (default: the gateway, or nobody with --lines).")
     private String snapshotServers;
 
     @Option(names = "--snapshot-password-file", paramLabel = "FILE",

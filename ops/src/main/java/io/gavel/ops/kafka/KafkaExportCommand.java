@@ -53,11 +53,13 @@ public final class KafkaExportCommand extends ServerCommand
         "for a shard from 1 on).")
     private String prefix;
 
-    @Option(names = "--partitions", paramLabel = "N", description = "Of a new topic of events (default: 8).")
+    @Option(names = "--partitions", paramLabel = "N",
+        description = "How many partitions a new topic of events gets (default: 8).")
     private Integer partitions;
 
     @Option(names = "--replicas", paramLabel = "N",
-        description = "Of a new topic (default: one on each broker up to 3, or the brokers' default if more).")
+        description = "How many replicas a new topic gets (default: one on each broker up to 3, or the brokers' " +
+        "default if more).")
     private Integer replicas;
 
     @Option(names = "--skip-after", paramLabel = "EVENT",
@@ -65,7 +67,8 @@ public final class KafkaExportCommand extends ServerCommand
     private Long skipAfterSeq;
 
     @Option(names = "--consumer", paramLabel = "NAME", converter = ConsumerOption.Name.class,
-        description = "Name under which the nodes keep what Kafka lacks, or none (default: kafka-PREFIX).")
+        description = "The name under which the nodes keep the events that Kafka does not have yet, or none " +
+        "(default: kafka-PREFIX).")
     private String consumer;
 
     @Mixin

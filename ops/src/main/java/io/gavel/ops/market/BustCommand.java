@@ -11,11 +11,12 @@ import picocli.CommandLine.Parameters;
 @Command(name = "bust", description = "Reverse a trade: money, shares and fees go back.")
 public final class BustCommand extends ChangeCommand
 {
-    @Parameters(index = "0", paramLabel = "MATCH_ID", description = "Of the trade.")
+    @Parameters(index = "0", paramLabel = "MATCH_ID", description = "The trade's match id.")
     private long matchId;
 
     @Option(names = "--symbol", paramLabel = "SYMBOL",
-        description = "Of the trade's instrument. A venue with shards needs it, as each counts its own trades.")
+        description = "The symbol of the trade's instrument. A venue with shards needs it, as each counts its own " +
+        "trades.")
     private String symbol;
 
     @Override

@@ -50,7 +50,7 @@ public final class CalendarCommand extends CommandGroup
         private boolean isDefaults;
 
         @Option(names = "--zone", paramLabel = "ZONE",
-            description = "With --defaults: by whose clock (default: America/New_York).")
+            description = "With --defaults: the time zone of the hours (default: America/New_York).")
         private String zone;
 
         @Override

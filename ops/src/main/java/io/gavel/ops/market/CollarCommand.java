@@ -30,14 +30,16 @@ import picocli.CommandLine.Parameters;
 public final class CollarCommand extends CommandGroup
 {
     /** Sets both bands. */
-    @Command(name = "set", description = "Set the price collars of an instrument; a band that is not given is none.")
+    @Command(name = "set",
+        description = "Set the price collars of an instrument. A band that you leave out is turned off.")
     static final class Set extends ChangeCommand
     {
-        @Parameters(index = "0", paramLabel = "SYMBOL", description = "Of the instrument.")
+        @Parameters(index = "0", paramLabel = "SYMBOL", description = "The instrument's symbol.")
         private String symbol;
 
         @Option(names = "--reference", paramLabel = "PRICE",
-            description = "Around which the static band is, until an auction trades (default: as it is).")
+            description = "The price at the middle of the static band, until an auction sets a new one (default: as " +
+            "it is).")
         private BigDecimal reference;
 
         @Option(names = "--static", paramLabel = "BPS", defaultValue = "0",

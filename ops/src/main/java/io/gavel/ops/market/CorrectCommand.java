@@ -13,18 +13,19 @@ import java.math.BigDecimal;
 @Command(name = "correct", description = "Give a trade another price, or a lower quantity.")
 public final class CorrectCommand extends ChangeCommand
 {
-    @Parameters(index = "0", paramLabel = "MATCH_ID", description = "Of the trade.")
+    @Parameters(index = "0", paramLabel = "MATCH_ID", description = "The trade's match id.")
     private long matchId;
 
-    @Option(names = "--symbol", required = true, paramLabel = "SYMBOL", description = "Of the trade's instrument.")
+    @Option(names = "--symbol", required = true, paramLabel = "SYMBOL",
+        description = "The symbol of the trade's instrument.")
     private String symbol;
 
     @Option(names = "--price", required = true, paramLabel = "PRICE",
-        description = "Of one share; the old one to keep it.")
+        description = "The corrected price. Give the old price to keep it.")
     private BigDecimal price;
 
     @Option(names = "--quantity", required = true, paramLabel = "SHARES",
-        description = "At most what was traded; the old one to keep it.")
+        description = "The corrected quantity, at most what was traded. Give the old quantity to keep it.")
     private BigDecimal quantity;
 
     @Override

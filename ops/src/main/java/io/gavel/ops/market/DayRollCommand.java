@@ -22,14 +22,14 @@ import picocli.CommandLine.Parameters;
     })
 public final class DayRollCommand extends CommandGroup
 {
-    @Command(name = "set", description = "End their day at this time of each day.")
+    @Command(name = "set", description = "End the day of instruments without a calendar at this time of each day.")
     static final class Set extends ChangeCommand
     {
         @Parameters(index = "0", paramLabel = "TIME", description = "Such as 17:00.")
         private String time;
 
         @Option(names = "--zone", paramLabel = "ZONE", defaultValue = "UTC",
-            description = "By whose clock (default: ${DEFAULT-VALUE}).")
+            description = "The time zone of TIME (default: ${DEFAULT-VALUE}).")
         private String zone;
 
         @Override
@@ -39,7 +39,7 @@ public final class DayRollCommand extends CommandGroup
         }
     }
 
-    @Command(name = "off", description = "End their day only by close-day.")
+    @Command(name = "off", description = "End the day of instruments without a calendar only by close-day.")
     static final class Off extends ChangeCommand
     {
         @Override
@@ -49,7 +49,7 @@ public final class DayRollCommand extends CommandGroup
         }
     }
 
-    @Command(name = "show", description = "Show when their day ends.")
+    @Command(name = "show", description = "Show when the day ends for instruments without a calendar.")
     static final class Show extends QueryCommand
     {
         @Override

@@ -12,6 +12,7 @@ import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.FeeChanges;
 import io.gavel.ops.action.FeeChanges.Rate;
 import io.gavel.ops.action.Party;
+import io.gavel.ops.cli.AccountArgument;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.ListPrinter;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Map;
 
@@ -47,24 +49,29 @@ public final class FeesCommand extends CommandGroup
     static final class Set extends ChangeCommand
     {
         @Option(names = "--class", paramLabel = "0..63", defaultValue = "0",
-            description = "Of the instruments (default: ${DEFAULT-VALUE}, where an instrument is unless it was moved).")
+            description = "The fee class of the instruments (default: ${DEFAULT-VALUE}, where an instrument is " +
+            "unless it was moved).")
         private int feeClass;
 
         @Option(names = "--for", paramLabel = "NAME",
             description = "For this participant, name or id (default: for all who have no rates of their own).")
         private String who;
 
-        @Option(names = "--maker", paramLabel = "BPS", description = "Of the order that rested, such as 0.50.")
+        @Option(names = "--maker", paramLabel = "BPS",
+            description = "The fee rate of the order that was resting in the book, such as 0.50.")
         private BigDecimal maker;
 
         @Option(names = "--maker-rebate", paramLabel = "BPS",
-            description = "What that order earns instead, up to the taker's fee of the trade (default: 0).")
+            description = "A rebate that the resting order earns instead of paying a fee. It is at most the taker's " +
+            "fee of the trade (default: 0).")
         private BigDecimal rebate = BigDecimal.ZERO;
 
-        @Option(names = "--taker", required = true, paramLabel = "BPS", description = "Of the order that arrived.")
+        @Option(names = "--taker", required = true, paramLabel = "BPS",
+            description = "The fee rate of the incoming order.")
         private BigDecimal taker;
 
-        @Option(names = "--auction", required = true, paramLabel = "BPS", description = "Of both in an auction.")
+        @Option(names = "--auction", required = true, paramLabel = "BPS",
+            description = "The fee rate of both sides of a trade in an auction.")
         private BigDecimal auction;
 
         @Override
@@ -90,7 +97,7 @@ public final class FeesCommand extends CommandGroup
     static final class Remove extends OperatorCommand
     {
         @Option(names = "--class", paramLabel = "0..63", defaultValue = "0",
-            description = "Of the instruments (default: ${DEFAULT-VALUE}).")
+            description = "The fee class of the instruments (default: ${DEFAULT-VALUE}).")
         private int feeClass;
 
         @Option(names = "--for", required = true, paramLabel = "NAME", description = "The participant, name or id.")
@@ -108,13 +115,13 @@ public final class FeesCommand extends CommandGroup
     @Command(name = "account", description = "Say to which account fees go.")
     static final class Account extends ChangeCommand
     {
-        @Parameters(index = "0", paramLabel = "ACCOUNT", description = "The account's id.")
-        private long accountId;
+        @Parameters(index = "0", paramLabel = "ACCOUNT", description = AccountArgument.HELP)
+        private AccountArgument account;
 
         @Override
-        protected Change change()
+        protected Change change() throws IOException, InterruptedException
         {
-            return FeeChanges.account(accountId);
+            return FeeChanges.account(account.id(venue, output));
         }
     }
 

@@ -6,7 +6,7 @@ import picocli.CommandLine.Parameters;
 /** One instrument, or the market. A mixin. */
 final class Target
 {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "SYMBOL", description = "Of the instrument.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "SYMBOL", description = "The instrument's symbol.")
     private String symbol;
 
     @Option(names = "--market", description = "Every instrument, instead of one.")

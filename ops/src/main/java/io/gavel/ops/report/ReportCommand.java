@@ -1,6 +1,7 @@
 package io.gavel.ops.report;
 
 import io.gavel.client.GavelClient;
+import io.gavel.ops.cli.AccountArgument;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
@@ -90,7 +91,7 @@ public final class ReportCommand extends VenueCommand
         description = "The first of several days. Without any day, custody takes all.")
         private String from;
 
-        @Option(names = "--to", paramLabel = "DAY", description = "The last of them (default: today).")
+        @Option(names = "--to", paramLabel = "DAY", description = "The last of several days (default: today).")
         private String to;
 
         @Option(names = "--year", paramLabel = "YEAR", description = "All days of a year (default of tax and journal).")
@@ -102,7 +103,8 @@ public final class ReportCommand extends VenueCommand
         @Option(names = "--of", paramLabel = "PARTICIPANT", description = "Only this participant's accounts.")
         private String participant;
 
-        @Option(names = "--account", paramLabel = "ID", description = "Only this account.")
+        @Option(names = "--account", paramLabel = "ACCOUNT",
+            description = "Only this account: its id, or its trader's name, which is looked up at the running venue.")
         private String account;
 
         @Option(names = "--symbol", paramLabel = "SYMBOL", description = "Only this instrument.")
@@ -135,19 +137,22 @@ public final class ReportCommand extends VenueCommand
         private String order;
 
         @Option(names = "--self-trades", paramLabel = "N",
-            description = "For surveillance: trades with oneself that are an alarm (default: 1).")
+            description = "For surveillance: how many trades with oneself raise an alarm (default: 1).")
         private String selfTrades;
 
         @Option(names = "--layering-size", paramLabel = "N",
-            description = "For surveillance: usual orders that layers add up to (default: 10).")
+            description = "For surveillance: how large the suspected layering orders must be together, as a multiple " +
+            "of a usual order (default: 10).")
         private String layeringSize;
 
         @Option(names = "--layering-imbalance", paramLabel = "N",
-            description = "For surveillance: times that layers outweigh their owner's other side (default: 5).")
+            description = "For surveillance: how many times larger those orders must be than their owner's orders on " +
+            "the other side (default: 5).")
         private String layeringImbalance;
 
         @Option(names = "--layering-seconds", paramLabel = "N",
-            description = "For surveillance: how long before and after a trade layers count (default: 30).")
+            description = "For surveillance: for how many seconds before and after a trade such orders count " +
+            "(default: 30).")
         private String layeringSeconds;
 
         @Option(names = "--close-minutes", paramLabel = "N",
@@ -201,7 +206,8 @@ public final class ReportCommand extends VenueCommand
             }
             final Kind asked = Kind.of(kind);
             final Reports reports = reports();
-            write(form, sheets -> reports.run(asked, query(true), sheets));
+            final Query rows = query(true);
+            write(form, sheets -> reports.run(asked, rows, sheets));
             return 0;
         }
         catch (final ReportException e)
@@ -211,9 +217,14 @@ public final class ReportCommand extends VenueCommand
     }
 
     // Where nobody logs on, --participant can only mean whose report it is.
-    private Query query(final boolean isWithoutLogon)
+    private Query query(final boolean isWithoutLogon) throws IOException, InterruptedException
     {
         final Map<String, String> values = query.values();
+        if (null != query.account)
+        {
+            final AccountArgument account = output.checked("--account", () -> AccountArgument.parse(query.account));
+            values.put("account", Long.toString(account.id(venue, output)));
+        }
         final String named = isWithoutLogon ? venue.participantOr(null) : null;
         if (null != named && null != values.put("participant", named))
         {
@@ -236,7 +247,7 @@ public final class ReportCommand extends VenueCommand
         return 0 == reconciliation.breaks() ? 0 : Errors.FAILED;
     }
 
-    private int compareCustody(final Format form) throws IOException
+    private int compareCustody(final Format form) throws IOException, InterruptedException
     {
         if (null == against)
         {
@@ -244,7 +255,8 @@ public final class ReportCommand extends VenueCommand
         }
         final Reports reports = reports();
         final Custody custody = new Custody(against);
-        write(form, sheets -> reports.compare(custody, query(true), sheets));
+        final Query asked = query(true);
+        write(form, sheets -> reports.compare(custody, asked, sheets));
         return 0 == custody.differences() ? 0 : Errors.FAILED;
     }
 

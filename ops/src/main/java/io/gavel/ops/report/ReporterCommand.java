@@ -40,11 +40,11 @@ public final class ReporterCommand extends ServerCommand
     private Integer eventsDays;
 
     @Option(names = "--events-size", paramLabel = "SIZE", converter = StoreSizeConverter.class,
-        description = "What those of past days may take, or unlimited (default: 16g).")
+        description = "How much disk the events of past days may take, or unlimited (default: 16g).")
     private Long eventsBytes;
 
     @Option(names = "--space-min", paramLabel = "SIZE", converter = StoreSizeConverter.class, defaultValue = "1g",
-        description = "Wait while the disk of --data has less free (default: ${DEFAULT-VALUE}).")
+        description = "Pause while the disk of --data has less free space than this (default: ${DEFAULT-VALUE}).")
     private long freeBytesMin;
 
     @Override

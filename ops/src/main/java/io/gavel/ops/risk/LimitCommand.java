@@ -46,7 +46,7 @@ public final class LimitCommand extends CommandGroup
     private static final String TYPES = "MAX_ORDER_LOTS, MAX_ORDER_NOTIONAL, MAX_DAY_LOTS, MAX_DAY_NOTIONAL, " +
         "MAX_POSITION_LOTS, MAX_OPEN_ORDERS, ORDER_RATE, RESTRICTED, CL_ORD_ID_WINDOW, MAX_DAY_WORTH or " +
         "MAX_OPEN_WORTH.";
-    private static final String ASSET = "Of a WORTH: the quote asset whose instruments count together.";
+    private static final String ASSET = "For a WORTH limit: the quote asset whose instruments count together.";
 
     /** What is bounded, as people write it. */
     enum Type
@@ -91,8 +91,9 @@ public final class LimitCommand extends CommandGroup
         private Type type;
 
         @Parameters(index = "3", arity = "0..1", paramLabel = "VALUE",
-            description = "Lots, orders, ids, or orders a second; none for RESTRICTED. For a NOTIONAL money with " +
-                "--symbol, else smallest units of what each instrument is paid in. For a WORTH an amount of --asset.")
+            description = "The limit, in the unit of its type: lots, orders, ids, or orders a second. RESTRICTED " +
+            "takes no value. A NOTIONAL limit with --symbol is an amount of money. Without --symbol it counts the " +
+            "smallest units of each instrument's quote asset, such as cents. A WORTH limit is an amount of --asset.")
         private BigDecimal value;
 
         @Option(names = "--symbol", paramLabel = "SYMBOL", description = "For this instrument (default: for each).")
@@ -101,7 +102,8 @@ public final class LimitCommand extends CommandGroup
         @Option(names = "--asset", paramLabel = "ASSET", description = ASSET)
         private String asset;
 
-        @Option(names = "--burst", paramLabel = "ORDERS", description = "Of ORDER_RATE: orders at once.")
+        @Option(names = "--burst", paramLabel = "ORDERS",
+            description = "For ORDER_RATE: how many orders may come at once.")
         private Integer burst;
 
         @Override
@@ -133,7 +135,7 @@ public final class LimitCommand extends CommandGroup
         private Type type;
 
         @Option(names = "--symbol", paramLabel = "SYMBOL",
-            description = "That of this instrument (default: that for each).")
+            description = "Clear the limit for this instrument (default: the limit that applies to each instrument).")
         private String symbol;
 
         @Option(names = "--asset", paramLabel = "ASSET", description = ASSET)

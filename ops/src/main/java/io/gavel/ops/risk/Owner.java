@@ -17,7 +17,8 @@ final class Owner
     @Parameters(index = "0", paramLabel = "SCOPE", description = "account or participant.")
     private Kind kind;
 
-    @Parameters(index = "1", paramLabel = "WHO", description = "The account's id; the participant's name or id.")
+    @Parameters(index = "1", paramLabel = "WHO",
+        description = "For an account, its id or its trader's name. For a participant, its name or id.")
     private String who;
 
     Party party(final Output output)

@@ -23,7 +23,8 @@ abstract class SwitchCommand extends UrgentCommand
     private Target target;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "WHO",
-        description = "The account's id; the participant's name or id; nothing for the market.")
+        description = "For an account, its id or its trader's name. For a participant, its name or id. " +
+        "Leave it out for the market.")
     private String who;
 
     final Party party()

@@ -7,6 +7,7 @@ import io.gavel.ops.apply.MarketFile;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
+import io.gavel.ops.demo.AccessFiles;
 import io.gavel.ops.demo.DemoAccess;
 import io.gavel.ops.replay.Recording;
 import io.gavel.ops.yaml.YamlFile;
@@ -20,7 +21,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -40,7 +40,8 @@ import java.util.concurrent.TimeUnit;
     footer = {
         "",
         "It serves REST, WebSockets and FIX on loopback, and keeps nothing. Scripts find address and key in",
-        ".gavel/demo.json. docs/trading/sandbox-command.md has the routes that steer it."
+        ".gavel/demo.json, below the folder in which you start it.",
+        "docs/trading/sandbox-command.md has the routes that steer it."
     })
 public final class SandboxCommand extends GavelCommand
 {
@@ -62,31 +63,35 @@ public final class SandboxCommand extends GavelCommand
     private Instant time;
 
     @Option(names = "--speed", paramLabel = "N", defaultValue = "1",
-        description = "Of the clock, as a multiple of real time; 0 holds it (default: ${DEFAULT-VALUE}).")
+        description = "The speed of the venue's clock, as a multiple of real time; 0 stops the clock (default: " +
+        "${DEFAULT-VALUE}).")
     private BigDecimal speed;
 
     @Option(names = "--seed", paramLabel = "N", defaultValue = "0",
-        description = "Of everything random (default: ${DEFAULT-VALUE}).")
+        description = "The seed of all random choices, to repeat a run (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Option(names = "--rate", paramLabel = "N",
-        description = "Commands of the crowd in a second of the venue's time; 0 for no crowd (default: " + RATE + ").")
+        description = "How many commands the simulated traders send in a second of the venue's time; 0 for none " +
+        "(default: " + RATE + ").")
     private Integer rate;
 
-    @Option(names = "--replay", paramLabel = "FILE", description = "Play an ITCH or flow file in place of the crowd.")
+    @Option(names = "--replay", paramLabel = "FILE",
+        description = "Play an ITCH file or an order flow file in place of the simulated traders.")
     private Path replay;
 
     @Option(names = "--stock", paramLabel = "SYMBOL", description = "What to replay of an ITCH file that has several.")
     private String stock;
 
     @Option(names = "--trader", paramLabel = "NAME", defaultValue = "alice",
-        description = "Whose key to hand out; added and funded unless FILE has it (default: ${DEFAULT-VALUE}).")
+        description = "The trader whose API key is printed. The sandbox adds and funds that trader unless FILE has " +
+        "him (default: ${DEFAULT-VALUE}).")
     private String trader;
 
-    @Option(names = "--port", paramLabel = "N", description = "Of HTTP (default: any that is free).")
+    @Option(names = "--port", paramLabel = "N", description = "The port for HTTP (default: any that is free).")
     private int port;
 
-    @Option(names = "--fix-port", paramLabel = "N", description = "Of FIX (default: any that is free).")
+    @Option(names = "--fix-port", paramLabel = "N", description = "The port for FIX (default: any that is free).")
     private int fixPort;
 
     @Override
@@ -97,13 +102,11 @@ public final class SandboxCommand extends GavelCommand
         final Scenario scenario = new Scenario(
             market(), recording(), time, seed, Objects.requireNonNullElse(rate, RATE), speed.doubleValue(), trader);
         final SandboxServer server = new SandboxServer(scenario, port, fixPort);
-        final DemoAccess access = server.current().access();
-        final Closeable accessFile = access.undoing(DemoAccess.ofProject());
-        final ShutdownHook hook = ShutdownHook.add("sandbox", () -> CloseHelper.closeAll(accessFile, server));
-        try (hook; server; accessFile)
+        final AccessFiles accessFiles = new AccessFiles(server.current().access());
+        final ShutdownHook hook = ShutdownHook.add("sandbox", () -> CloseHelper.closeAll(accessFiles, server));
+        try (hook; server; accessFiles)
         {
-            access.write(DemoAccess.ofProject());
-            introduce(server.current());
+            introduce(server.current(), accessFiles.write(output::progress));
             run(server);
             final ObjectNode status = server.current().status();
             output.print(status, "ended at " + status.get("time").asText() + " after " + status.get("eventSeq") +
@@ -159,7 +162,7 @@ public final class SandboxCommand extends GavelCommand
             e -> new CommandFailure(replay + ": " + e.getMessage(), Errors.WRONG_ARGUMENT, e));
     }
 
-    private void introduce(final ServedSandbox served)
+    private void introduce(final ServedSandbox served, final Path accessFile)
     {
         final DemoAccess access = served.access();
         final String text = "The sandbox is open. Market page: " + access.url() + "/#apiKey=" + access.apiKey() +
@@ -170,6 +173,7 @@ public final class SandboxCommand extends GavelCommand
             "  FIX        " + access.fixAddress() + ", SenderCompID " + access.fixCompId() + "\n" +
             "  clock      " + time + (speed.signum() == 0 ? ", held" : ", at speed " + speed) + "\n" +
             "  market     " + served.market() + "\n" +
+            "Scripts find address and key in " + accessFile + "\n" +
             "Try, in another terminal:\n" +
             "  curl " + access.url() + "/sandbox/clock -d '{\"advance\":\"1h\"}'\n" +
             (duration == null ? "Ctrl-C ends it." : "It ends by itself in " + duration.toSeconds() + " s.");

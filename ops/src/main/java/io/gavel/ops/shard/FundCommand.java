@@ -2,6 +2,7 @@ package io.gavel.ops.shard;
 
 import io.gavel.client.GavelClient;
 import io.gavel.client.ShardStatus;
+import io.gavel.ops.cli.AccountArgument;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.QueryCommand;
@@ -20,13 +21,13 @@ import java.util.Optional;
     footer = {"", "It is for buy stops without a limit, raw orders, and traders whose client sees only shard 0."})
 final class FundCommand extends QueryCommand
     {
-    @Parameters(index = "0", paramLabel = "ACCOUNT", description = "The account's id.")
-    private long accountId;
+    @Parameters(index = "0", paramLabel = "ACCOUNT", description = AccountArgument.HELP)
+    private AccountArgument account;
 
     @Parameters(index = "1", paramLabel = "AMOUNT", description = "At most so much. What orders hold stays.")
     private BigDecimal amount;
 
-    @Parameters(index = "2", paramLabel = "ASSET", description = "Its symbol, such as USD.")
+    @Parameters(index = "2", paramLabel = "ASSET", description = "The asset's symbol, such as USD.")
     private String symbol;
 
     @Option(names = "--from", paramLabel = "SHARD", defaultValue = "0",
@@ -46,6 +47,7 @@ final class FundCommand extends QueryCommand
             throw output.wrongArgument(
                 "--from and --to both name shard " + toId + ": give the shard that has the funds by --from");
         }
+        final long accountId = account.id(client);
         final BigDecimal sent = VenueOptions.await(client.shards().moveFunds(accountId, symbol, amount, fromId, toId));
         if (sent.signum() == 0)
         {

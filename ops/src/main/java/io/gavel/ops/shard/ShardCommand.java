@@ -5,6 +5,7 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Spelling;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.trading.SettleCommand;
 import io.gavel.ops.venue.VenueFile;
@@ -12,6 +13,7 @@ import io.gavel.venue.Asset;
 import picocli.CommandLine.Command;
 
 import java.io.IOException;
+import java.util.Collection;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -39,9 +41,9 @@ public final class ShardCommand extends CommandGroup
 
     static Asset asset(final GavelClient client, final String symbol) throws InterruptedException
     {
-        return assets(client).values().stream().filter((each) -> each.symbol().equals(symbol)).findAny()
-            .orElseThrow(
-            () -> new IllegalArgumentException("there is no asset " + symbol + ": see ./gavel asset list"));
+        final Collection<Asset> assets = assets(client).values();
+        return assets.stream().filter((each) -> each.symbol().equals(symbol)).findAny().orElseThrow(
+            () -> new IllegalArgumentException(Spelling.noAsset(symbol, assets.stream().map(Asset::symbol))));
     }
 
     /** Writes a shard into the venue's file, so that kill, halt and status find it while shard 0 is down. */

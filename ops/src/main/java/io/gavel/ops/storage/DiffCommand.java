@@ -24,7 +24,7 @@ public final class DiffCommand extends GavelCommand
         description = "Data directory of a node, and which of its snapshots (default: the newest that both have).")
     private String first;
 
-    @Parameters(index = "1", paramLabel = "DIR[@POSITION]", description = "The other one.")
+    @Parameters(index = "1", paramLabel = "DIR[@POSITION]", description = "The second snapshot, named in the same way.")
     private String second;
 
     /** A directory and perhaps a position. */

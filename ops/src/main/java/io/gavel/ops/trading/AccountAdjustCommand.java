@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.GavelOperator;
+import io.gavel.ops.cli.AccountArgument;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
@@ -20,13 +21,14 @@ import java.math.BigDecimal;
 /** Moves an asset into an account or out of it. */
 abstract class AccountAdjustCommand extends SetupCommand
 {
-    @Parameters(index = "0", paramLabel = "ACCOUNT", description = "The account's id.")
-    private long accountId;
+    @Parameters(index = "0", paramLabel = "ACCOUNT", description = AccountArgument.HELP)
+    private AccountArgument account;
 
-    @Parameters(index = "1", paramLabel = "AMOUNT", description = "With at most the asset's decimals.")
+    @Parameters(index = "1", paramLabel = "AMOUNT",
+        description = "The amount, with no more decimals than the asset has.")
     private BigDecimal amount;
 
-    @Parameters(index = "2", paramLabel = "ASSET", description = "Its symbol, such as USD or AAPL.")
+    @Parameters(index = "2", paramLabel = "ASSET", description = "The asset's symbol, such as USD or AAPL.")
     private String symbol;
 
     @Mixin
@@ -48,16 +50,18 @@ abstract class AccountAdjustCommand extends SetupCommand
         key.check(output);
         if (!isDeposit)
         {
-            reason.announce(output, venue, "Take " + amount + " " + symbol + " out of account " + accountId + ".");
+            reason.announce(output, venue, "Take " + amount + " " + symbol + " out of account " + account + ".");
         }
     }
 
     @Override
     protected final void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
+        final long accountId = account.id(client);
         final String asset = shares.asset(client, symbol, amount);
-        final String balance = balance(client, accountId, asset, AdminReports.resultOf(isDeposit ?
-            operator.ledger().deposit(accountId, asset, amount, key.value()) :
+        final String balance = balance(client, accountId, asset, isDeposit ?
+            AdminReports.resultOf(operator.ledger().deposit(accountId, asset, amount, key.value())) :
+            Shortfall.exactly(accountId, asset, amount).resultOf(client,
             operator.ledger().withdraw(accountId, asset, amount, key.value())));
         final ObjectNode document =
             Output.object().put("accountId", accountId).put("asset", asset).put("balance", balance);

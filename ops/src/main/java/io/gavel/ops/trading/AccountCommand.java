@@ -10,6 +10,7 @@ import io.gavel.client.QueryRejectedException;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.RiskChanges;
+import io.gavel.ops.cli.AccountArgument;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
@@ -40,6 +41,7 @@ import java.util.Map;
     subcommands = {
         AccountCommand.Show.class,
         AccountCommand.ListAll.class,
+        AccountCommand.Add.class,
         AccountCommand.Create.class,
         AccountCommand.Status.class,
         AccountAdjustCommand.Deposit.class,
@@ -55,21 +57,21 @@ public final class AccountCommand extends CommandGroup
     static final class Show extends VenueCommand
     {
         @Parameters(index = "0", arity = "0..1", paramLabel = "ACCOUNT", description =
-            "Its id, for which an operator asks (default: the trader's only one).")
-        private Long accountId;
+            AccountArgument.HELP + " The command then runs as the operator (default: the trader's own account).")
+        private AccountArgument named;
 
         @Override
         public Integer call() throws IOException, InterruptedException
         {
-            try (GavelClient client = accountId == null ? venue.connectTrader(output) : venue.connectOperator(output))
+            try (GavelClient client = named == null ? venue.connectTrader(output) : venue.connectOperator(output))
             {
-                final long id = OrderDocuments.accountOf(client, accountId == null ? 0 : accountId);
+                final long id = OrderDocuments.accountOf(client, named == null ? 0 : named.id(client));
                 print(VenueOptions.await(client.account(id)), Participants.names(client));
                 return 0;
             }
             catch (final QueryRejectedException e)
             {
-                throw new CommandFailure("account " + accountId + ": " + Rejections.sentence(e.reason()), e);
+                throw new CommandFailure("account " + named + ": " + Rejections.sentence(e.reason()), e);
             }
         }
 
@@ -131,8 +133,8 @@ public final class AccountCommand extends CommandGroup
     }
 
     /** Opens an account. */
-    @Command(name = "create", aliases = "add", description = "Open an account for a participant.")
-    static final class Create extends SetupCommand
+    @Command(name = "add", description = "Open an account for a participant.")
+    static class Add extends SetupCommand
     {
         @Option(names = "--status", paramLabel = "STATUS", defaultValue = "VERIFIED",
             description = "VERIFIED, or PENDING where it may not trade yet (default: ${DEFAULT-VALUE}).")
@@ -154,6 +156,12 @@ public final class AccountCommand extends CommandGroup
         }
     }
 
+    /** The earlier name of {@code account add}, which released scripts use. */
+    @Command(name = "create", hidden = true, description = "Another name for account add.")
+    static final class Create extends Add
+    {
+    }
+
     /** What a new account may be. */
     enum NewStatus
     {
@@ -167,19 +175,19 @@ public final class AccountCommand extends CommandGroup
     }
 
     /** Gives an account another status. */
-    @Command(name = "status", description = "Give an account another status; closing is for good.")
+    @Command(name = "status", description = "Give an account another status. A closed account cannot be opened again.")
     static final class Status extends ChangeCommand
     {
-        @Parameters(index = "0", paramLabel = "ACCOUNT", description = "Its id.")
-        private long accountId;
+        @Parameters(index = "0", paramLabel = "ACCOUNT", description = AccountArgument.HELP)
+        private AccountArgument account;
 
         @Parameters(index = "1", paramLabel = "STATUS", description = "PENDING, VERIFIED, SUSPENDED or CLOSED.")
         private AnyStatus status;
 
         @Override
-        protected Change change()
+        protected Change change() throws IOException, InterruptedException
         {
-            return RiskChanges.accountStatus(accountId, AccountStatus.valueOf(status.name()));
+            return RiskChanges.accountStatus(account.id(venue, output), AccountStatus.valueOf(status.name()));
         }
     }
 }

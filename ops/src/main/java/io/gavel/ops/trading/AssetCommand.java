@@ -59,7 +59,8 @@ public final class AssetCommand extends CommandGroup
         private String symbol;
 
         @Option(names = "--decimals", paramLabel = "0..12", defaultValue = "0",
-            description = "Of its smallest unit, for good (default: ${DEFAULT-VALUE}, as a share has).")
+            description = "How many decimals its amounts have. This cannot be changed later (default: " +
+            "${DEFAULT-VALUE}, as a share has).")
         private int decimals;
 
         @Mixin
@@ -84,7 +85,7 @@ public final class AssetCommand extends CommandGroup
     @Command(name = "set", description = "Give an asset the id by which brokers know it at every venue.")
     static final class Set extends ChangeCommand
     {
-        @Parameters(index = "0", paramLabel = "SYMBOL", description = "Of the asset.")
+        @Parameters(index = "0", paramLabel = "SYMBOL", description = "The asset's symbol.")
         private String symbol;
 
         @Mixin

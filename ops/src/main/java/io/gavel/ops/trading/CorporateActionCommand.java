@@ -8,10 +8,12 @@ import io.gavel.client.GavelClient;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.CorporateChanges;
+import io.gavel.ops.cli.AccountArgument;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.QueryCommand;
 import io.gavel.ops.cli.ShardOption;
+import io.gavel.ops.cli.Spelling;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.CorporateActionType;
@@ -21,6 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -47,7 +50,7 @@ public final class CorporateActionCommand extends CommandGroup
     /** What all three actions take. */
     abstract static class OfAsset extends ChangeCommand
     {
-        @Parameters(index = "0", paramLabel = "ASSET", description = "Its symbol.")
+        @Parameters(index = "0", paramLabel = "ASSET", description = "The asset's symbol.")
         String asset;
 
         @Mixin
@@ -68,40 +71,45 @@ public final class CorporateActionCommand extends CommandGroup
         private String ratio;
 
         @Option(names = "--payer", paramLabel = "ACCOUNT",
-            description = "Pays for fractions. A split such as 2:1 leaves none.")
-        private long payerAccountId;
+            description = "The account that pays cash for fractions of a share: its id, or its trader's name. " +
+            "A split such as 2:1 leaves no fractions.")
+        private AccountArgument payer = AccountArgument.NONE;
 
         @Option(names = "--price", paramLabel = "PRICE",
-            description = "Of a new share, for fractions (default: the adjusted last or reference price).")
+            description = "The price of a new share, at which fractions are paid out (default: the adjusted last or " +
+            "reference price).")
         private BigDecimal price;
 
         @Option(names = "--in", paramLabel = "ASSET", description = CASH)
         private String cash;
 
         @Override
-        protected Change change()
+        protected Change change() throws IOException, InterruptedException
         {
-            return CorporateChanges.split(asset, ratio, new Payment(payerAccountId, price, cash), key());
+            return CorporateChanges.split(asset, ratio, new Payment(payer.id(venue, output), price, cash), key());
         }
     }
 
     /** Pays a dividend. */
-    @Command(name = "dividend", description = "Pay each holder an amount for each share, rounded down.")
+    @Command(name = "dividend",
+        description = "Pay each holder an amount for each share. Each holder's total is rounded down.")
     static final class Dividend extends OfAsset
     {
-        @Parameters(index = "1", paramLabel = "AMOUNT", description = "For one share, with up to 12 decimals.")
+        @Parameters(index = "1", paramLabel = "AMOUNT",
+            description = "The dividend for one share, with up to 12 decimals.")
         private BigDecimal amount;
 
-        @Option(names = "--payer", required = true, paramLabel = "ACCOUNT", description = "The account that pays.")
-        private long payerAccountId;
+        @Option(names = "--payer", required = true, paramLabel = "ACCOUNT",
+            description = "The account that pays: its id, or its trader's name.")
+        private AccountArgument payer;
 
         @Option(names = "--in", paramLabel = "ASSET", description = CASH)
         private String cash;
 
         @Override
-        protected Change change()
+        protected Change change() throws IOException, InterruptedException
         {
-            return CorporateChanges.dividend(asset, new Payment(payerAccountId, amount, cash), key());
+            return CorporateChanges.dividend(asset, new Payment(payer.id(venue, output), amount, cash), key());
         }
     }
 
@@ -159,7 +167,7 @@ public final class CorporateActionCommand extends CommandGroup
             final Map<Integer, Asset> assets = CorporateChanges.assetsById(client);
             if (symbol != null && assets.values().stream().noneMatch(asset -> asset.symbol().equals(symbol)))
             {
-                throw output.wrongArgument("there is no asset " + symbol + ": ./gavel asset list shows them");
+                throw output.wrongArgument(Spelling.noAsset(symbol, assets.values().stream().map(Asset::symbol)));
             }
             final ObjectNode document = Output.object();
             final ArrayNode rows = document.putArray("corporateActions");

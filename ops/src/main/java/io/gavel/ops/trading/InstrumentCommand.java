@@ -146,14 +146,15 @@ public final class InstrumentCommand extends CommandGroup
         "Change an instrument's group, fee class, tick or lot. A new tick or lot cancels its open orders.")
     static final class Set extends OperatorCommand
     {
-        @Parameters(index = "0", paramLabel = "SYMBOL", description = "Of the instrument.")
+        @Parameters(index = "0", paramLabel = "SYMBOL", description = "The instrument's symbol.")
         private String symbol;
 
         @Option(names = "--group", paramLabel = "0..255",
-            description = "Whose calendar it follows (default: as it is).")
+            description = "The group whose trading calendar the instrument follows (default: as it is).")
         private Integer group;
 
-        @Option(names = "--fee-class", paramLabel = "0..63", description = "What its trades cost (default: as it is).")
+        @Option(names = "--fee-class", paramLabel = "0..63",
+            description = "The fee class, which decides what its trades cost (default: as it is).")
         private Integer feeClass;
 
         @Option(names = "--tick", paramLabel = "PRICE", description = "Smallest step of its price (default: as it is).")
@@ -210,7 +211,7 @@ public final class InstrumentCommand extends CommandGroup
     @Command(name = "delist", description = "Delist an instrument: its orders are cancelled, and balances stay.")
     static final class Delist extends ChangeCommand
     {
-        @Parameters(index = "0", paramLabel = "SYMBOL", description = "Of the instrument.")
+        @Parameters(index = "0", paramLabel = "SYMBOL", description = "The instrument's symbol.")
         private String symbol;
 
         @Override

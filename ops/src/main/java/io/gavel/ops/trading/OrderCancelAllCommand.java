@@ -11,13 +11,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Cancels the orders of anybody. */
-@Command(name = "cancel-all", description = "As an operator, cancel everybody's orders that fit.")
+@Command(name = "cancel-all", description = "As an operator, cancel everybody's orders that match the options.")
 public final class OrderCancelAllCommand extends OperatorCommand
 {
     @Mixin
     private OrderFilter orders;
 
-    @Option(names = "--of", paramLabel = "PARTICIPANT", description = "Of this participant only: name or id.")
+    @Option(names = "--of", paramLabel = "PARTICIPANT", description = "Only orders of this participant: name or id.")
     private String of;
 
     private MassCancel filter;
@@ -39,8 +39,10 @@ public final class OrderCancelAllCommand extends OperatorCommand
     {
         final int participantId = of == null ?
             GavelOperator.NO_PARTICIPANT : Participants.idOf(client, of, output, "--of");
-        final boolean isUnderWay = AdminReports.resultOf(operator.risk().cancelOrders(participantId, filter)) == 1;
-        done(orders.document(output).put("participantId", of == null ? null : participantId)
+        final long accountId = orders.accountId(client);
+        final boolean isUnderWay =
+            AdminReports.resultOf(operator.risk().cancelOrders(participantId, filter.account(accountId))) == 1;
+        done(orders.document(output, accountId).put("participantId", of == null ? null : participantId)
             .put("underWay", isUnderWay),
             isUnderWay ? "the orders are being cancelled" : "the orders are cancelled");
     }

@@ -68,10 +68,14 @@ public final class OrderDocuments
             VenueOptions.await(client.openOrderParties(accountId)) : Map.of();
     }
 
-    /** Tells of the rejection of an order or a replace, with the required terms that it lacks. */
+    /** Tells of the rejection of an order or a replace, with the funds or the required terms that it lacks. */
     static int rejected(final Output output, final ExecutionReport report, final ObjectNode document,
-        final GavelClient client, final OrderParties given) throws InterruptedException
+        final GavelClient client, final OrderParties given, final Shortfall needs) throws InterruptedException
     {
+        if (report.rejectReason() == RejectReason.INSUFFICIENT_BALANCE)
+        {
+            return rejected(output, report, document, needs.explain(client));
+        }
         final int status = rejected(output, report, document);
         if (report.rejectReason() == RejectReason.PARTIES_REQUIRED)
         {
@@ -112,12 +116,17 @@ public final class OrderDocuments
     /** Prints a rejection: the document on standard output where one is asked for, the reason on standard error. */
     static int rejected(final Output output, final ExecutionReport report, final ObjectNode document)
     {
+        return rejected(output, report, document, Rejections.sentence(report.rejectReason()));
+    }
+
+    private static int rejected(
+        final Output output, final ExecutionReport report, final ObjectNode document, final String reason)
+    {
         if (output.json())
         {
             output.printJson(document);
         }
-        output.progress(output.spec().qualifiedName() + ": " + report.execType() + ": " +
-            Rejections.sentence(report.rejectReason()));
+        output.progress(output.spec().qualifiedName() + ": " + report.execType() + ": " + reason);
         return Errors.FAILED;
     }
 
@@ -139,7 +148,7 @@ public final class OrderDocuments
         if (accounts.size() != 1)
         {
             throw new CommandFailure(accounts.isEmpty() ?
-                "this participant has no account: an operator makes one by ./gavel account create" :
+                "this participant has no account: an operator opens one by ./gavel account add --for NAME" :
                 "this participant has " + (page.hasMore() ? "over " : "") + accounts.size() +
                 " accounts: choose one by --account (./gavel account list)",
                 Errors.WRONG_ARGUMENT, null);

@@ -1,7 +1,9 @@
 package io.gavel.ops.trading;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.GavelClient;
 import io.gavel.client.MassCancel;
+import io.gavel.ops.cli.AccountArgument;
 import io.gavel.ops.cli.Output;
 import io.gavel.schema.Side;
 import picocli.CommandLine.Option;
@@ -9,29 +11,36 @@ import picocli.CommandLine.Option;
 /** Which orders to cancel. A mixin. */
 final class OrderFilter
 {
-    @Option(names = "--account", paramLabel = "ID", defaultValue = "0", description = "Of this account only.")
-    private long accountId;
+    @Option(names = "--account", paramLabel = "ACCOUNT",
+        description = "Only orders of this account: its id, or its trader's name.")
+    private AccountArgument account = AccountArgument.NONE;
 
-    @Option(names = "--symbol", paramLabel = "SYMBOL", description = "Of this instrument only.")
+    @Option(names = "--symbol", paramLabel = "SYMBOL", description = "Only orders in this instrument.")
     private String symbol;
 
-    @Option(names = "--side", paramLabel = "SIDE", description = "buy or sell only.")
+    @Option(names = "--side", paramLabel = "SIDE", description = "Only orders of this side: buy or sell.")
     private String side;
 
+    /** Checks the arguments. The account is still to be set, by {@link #accountId}. */
     MassCancel filter(final Output output)
     {
-        return MassCancel.all().account(accountId).symbol(symbol)
-            .side(side == null ? null : OrderTerms.side(side, output));
+        return MassCancel.all().symbol(symbol).side(side == null ? null : OrderTerms.side(side, output));
+    }
+
+    /** 0 for every account. */
+    long accountId(final GavelClient client) throws InterruptedException
+    {
+        return account.id(client);
     }
 
     @Override
     public String toString()
     {
         return "all " + (side == null ? "" : side + " ") + "orders for " +
-            (symbol == null ? "every instrument" : symbol) + (accountId == 0 ? "" : " in account " + accountId);
+            (symbol == null ? "every instrument" : symbol) + (account.isGiven() ? " in account " + account : "");
     }
 
-    ObjectNode document(final Output output)
+    ObjectNode document(final Output output, final long accountId)
     {
         final Side only = side == null ? null : OrderTerms.side(side, output);
         return Output.object().put("accountId", accountId == 0 ? null : accountId).put("symbol", symbol)

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Identity;
 import io.gavel.client.OpenOrder;
+import io.gavel.ops.cli.AccountArgument;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
@@ -22,14 +23,14 @@ import java.util.Map;
 @Command(name = "list", description = "List the participant's open orders.")
 public final class OrderListCommand extends VenueCommand
 {
-    @Option(names = "--account", paramLabel = "ID", defaultValue = "0",
-        description = "Of this account only.")
-    private long accountId;
+    @Option(names = "--account", paramLabel = "ACCOUNT",
+        description = "Only orders of this account: its id, or its trader's name.")
+    private AccountArgument account = AccountArgument.NONE;
 
-    @Option(names = "--all", description = "As an operator, everybody's.")
+    @Option(names = "--all", description = "As an operator, list everybody's open orders.")
     private boolean isAll;
 
-    @Option(names = "--symbol", paramLabel = "SYMBOL", description = "Of this instrument only.")
+    @Option(names = "--symbol", paramLabel = "SYMBOL", description = "Only orders in this instrument.")
     private String symbol;
 
     @Override
@@ -41,6 +42,7 @@ public final class OrderListCommand extends VenueCommand
             {
                 client.instrument(symbol);
             }
+            final long accountId = account.id(client);
             if (accountId == 0 && !isAll)
             {
                 checkHasOrders(VenueOptions.await(client.self()));

@@ -7,12 +7,14 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Rejections;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
-import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
+import java.io.IOException;
+
 /** Cancels many orders of a participant. */
-@Command(name = "mass-cancel", description = "Cancel the participant's orders that fit; without options, all of them.")
+@Command(name = "mass-cancel",
+    description = "Cancel the participant's orders that match the options; without options, all of them.")
 public final class OrderMassCancelCommand extends VenueCommand
 {
     @Mixin
@@ -24,13 +26,14 @@ public final class OrderMassCancelCommand extends VenueCommand
         final MassCancel filter = orders.filter(output);
         try (GavelClient client = venue.connectTrader(output))
         {
-            final CommandReport report = VenueOptions.await(client.massCancel(filter));
+            final long accountId = orders.accountId(client);
+            final CommandReport report = VenueOptions.await(client.massCancel(filter.account(accountId)));
             if (report.isRejected())
             {
                 throw new CommandFailure(Rejections.sentence(report.rejectReason()));
             }
             final boolean isUnderWay = report.resultId() == 1;
-            output.print(orders.document(output).put("underWay", isUnderWay), isUnderWay ?
+            output.print(orders.document(output, accountId).put("underWay", isUnderWay), isUnderWay ?
                 "the orders are being cancelled: order list shows those that are left" : "the orders are cancelled");
             return 0;
         }

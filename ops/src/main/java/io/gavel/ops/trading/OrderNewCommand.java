@@ -8,6 +8,7 @@ import io.gavel.client.NewOrder;
 import io.gavel.client.OpenOrder;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.ops.action.FeeTexts;
+import io.gavel.ops.cli.AccountArgument;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
@@ -31,23 +32,24 @@ import java.util.concurrent.ConcurrentLinkedQueue;
     "Place an order: with a price a limit order, with --stop a stop order, without either a market order.")
 public final class OrderNewCommand extends VenueCommand
 {
-    @Parameters(index = "0", paramLabel = "SYMBOL", description = "What to trade.")
+    @Parameters(index = "0", paramLabel = "SYMBOL", description = "The instrument to trade.")
     private String symbol;
 
     @Parameters(index = "1", paramLabel = "SIDE", description = "buy or sell.")
     private String side;
 
     @Parameters(index = "2", arity = "0..1", paramLabel = "QUANTITY",
-        description = "A whole number of lots; none with --amount.")
+        description = "How much to trade, such as 100 shares. It must be a multiple of the instrument's lot. Leave " +
+        "it out with --amount.")
     private BigDecimal quantity;
 
     @Parameters(index = "3", arity = "0..1", paramLabel = "PRICE",
-        description = "None for a market or stop order.")
+        description = "The limit price. Leave it out for a market or stop order.")
     private BigDecimal price;
 
-    @Option(names = "--account", paramLabel = "ID", defaultValue = "0",
-        description = "Default: the participant's only one.")
-    private long accountId;
+    @Option(names = "--account", paramLabel = "ACCOUNT",
+        description = "The account to trade in: its id, or its trader's name (default: the trader's only account).")
+    private AccountArgument account = AccountArgument.NONE;
 
     @Mixin
     private OrderTerms terms;
@@ -67,12 +69,14 @@ public final class OrderNewCommand extends VenueCommand
         final ConcurrentLinkedQueue<ExecutionReport> reports = new ConcurrentLinkedQueue<>();
         try (GavelClient client = venue.connectTrader(output, reports::add))
         {
-            order.account(OrderDocuments.accountOf(client, accountId));
+            final long accountId = OrderDocuments.accountOf(client, account.id(client));
+            order.account(accountId);
             final ExecutionReport report = VenueOptions.await(client.placeOrder(order));
             final ObjectNode document = OrderDocuments.with(OrderDocuments.of(report), parties);
             if (report.isRejected())
             {
-                return OrderDocuments.rejected(output, report, document, client, parties);
+                return OrderDocuments.rejected(output, report, document, client, parties, Shortfall.ofOrder(
+                    accountId, client.instrument(symbol), OrderTerms.side(side, output), quantity, price));
             }
             // The answer to a query comes after the reports of what was decided before it.
             final OpenOrder open = openOrder(client, report.orderId());

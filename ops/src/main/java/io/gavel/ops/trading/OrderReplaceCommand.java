@@ -27,7 +27,7 @@ public final class OrderReplaceCommand extends VenueCommand
     @Parameters(index = "0", paramLabel = "ORDER_ID", description = "The venue's id.")
     private long orderId;
 
-    @Option(names = "--price", paramLabel = "PRICE", description = "Of one share (default: as it is).")
+    @Option(names = "--price", paramLabel = "PRICE", description = "The new limit price (default: as it is).")
     private BigDecimal price;
 
     @Option(names = "--quantity", paramLabel = "SHARES",
@@ -37,7 +37,8 @@ public final class OrderReplaceCommand extends VenueCommand
     @Option(names = "--stop", paramLabel = "PRICE", description = "Stop price of a stop order (default: as it is).")
     private BigDecimal stop;
 
-    @Option(names = "--display", paramLabel = "SHARES", description = "What an iceberg shows (default: as it is).")
+    @Option(names = "--display", paramLabel = "SHARES",
+        description = "The quantity that an iceberg order shows in the book (default: as it is).")
     private BigDecimal display;
 
     @Option(names = "--expire", paramLabel = "TIME",
@@ -65,7 +66,8 @@ public final class OrderReplaceCommand extends VenueCommand
             final ObjectNode document = OrderDocuments.with(OrderDocuments.of(report), before);
             if (report.isRejected())
             {
-                return OrderDocuments.rejected(output, report, document, client, parties);
+                return OrderDocuments.rejected(output, report, document, client, parties,
+                    Shortfall.ofReplace(order, client.instrument(order.symbol()), quantity, price));
             }
             OrderDocuments.with(document, parties);
             output.print(document, "order " + report.orderId() + " REPLACED: " + report.side() + " " +

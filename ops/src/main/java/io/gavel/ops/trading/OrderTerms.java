@@ -23,7 +23,8 @@ final class OrderTerms
         description = TYPES + " (default: as the prices that are given say).")
     private String type;
 
-    @Option(names = "--stop", paramLabel = "PRICE", description = "The last trade's price at which it comes alive.")
+    @Option(names = "--stop", paramLabel = "PRICE",
+        description = "The stop price: the order waits until a trade reaches this price.")
     private BigDecimal stop;
 
     @Option(names = "--stop-limit", paramLabel = "PRICE",
@@ -31,7 +32,7 @@ final class OrderTerms
     private BigDecimal stopLimit;
 
     @Option(names = "--trail", paramLabel = "DISTANCE",
-        description = "At which the stop price follows the market: a price, or basis points as in 150bps.")
+        description = "Make the stop price follow the market at this distance: a price, or basis points as in 150bps.")
     private String trail;
 
     @Option(names = "--take-profit", paramLabel = "PRICE",
@@ -57,23 +58,25 @@ final class OrderTerms
         description = "When a GTD order ends, such as 2026-12-31T16:00:00-05:00.")
     private Instant expire;
 
-    @Option(names = "--display", paramLabel = "QUANTITY", description = "What an iceberg shows at a time.")
+    @Option(names = "--display", paramLabel = "QUANTITY",
+        description = "Make it an iceberg order, which shows only this quantity in the book at a time.")
     private BigDecimal display;
 
     @Option(names = "--min", paramLabel = "QUANTITY",
-        description = "What must trade at once, or the order is cancelled.")
+        description = "The least quantity that must trade at once. Otherwise the order is cancelled.")
     private BigDecimal min;
 
     @Option(names = "--stp", paramLabel = "MODE",
-        description = "Where it would trade with its own side: " + MODES + ".")
+        description = "Self-trade prevention, for when the order would trade with one of your own: " + MODES + ".")
     private String selfTradePrevention;
 
     @Option(names = "--stp-scope", paramLabel = "SCOPE",
-        description = "Whose orders are its own side: ACCOUNT (the default) or PARTICIPANT.")
+        description = "Which orders count as your own for --stp: those of the ACCOUNT (the default) or PARTICIPANT.")
     private String selfTradeScope;
 
     @Option(names = "--post-only", paramLabel = "MODE",
-        description = "Where it would trade at once: REJECT, or REPRICE it one tick behind.")
+        description = "Never trade on arrival. If the order would, REJECT refuses it, and REPRICE moves it one tick " +
+        "behind the best opposite price.")
     private String postOnly;
 
     /** The order; a wrong argument where it is none. */

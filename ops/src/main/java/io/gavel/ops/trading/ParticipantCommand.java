@@ -170,7 +170,8 @@ public final class ParticipantCommand extends CommandGroup
         private Reason.Optional reason;
 
         @Parameters(index = "0", arity = "0..1", paramLabel = "NAME",
-            description = "As an operator, whose: name or id (default: that of who gives the command).")
+            description = "As an operator: the participant whose password is changed, by name or id (default: that " +
+            "of who gives the command).")
         private String name;
 
         @Option(names = "--new-password-file", paramLabel = "FILE", description = "Its first line is the new password.")

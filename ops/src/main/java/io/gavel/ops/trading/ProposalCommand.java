@@ -94,7 +94,8 @@ public final class ProposalCommand extends CommandGroup
     @Command(name = "two-person", description = "Demand two people for all that moves money or gives access.")
     static final class Control extends ChangeCommand
     {
-        @Parameters(index = "0", paramLabel = "on|off", description = "Either takes two operators.")
+        @Parameters(index = "0", paramLabel = "on|off",
+            description = "Turning it on, and turning it off, both need two operators.")
         private StaffCommand.Position position;
 
         @Override

@@ -8,7 +8,8 @@ import picocli.CommandLine.Option;
 final class RequestKey
 {
     @Option(names = "--key", paramLabel = "NUMBER",
-        description = "A number above 0 of this one request: given again, it is answered again and not done again.")
+        description = "A number above 0 that identifies this request. If you repeat the command with the same " +
+        "number, the venue answers again but does not carry it out twice.")
     private Long key;
 
     /** Refuses what is no key. */

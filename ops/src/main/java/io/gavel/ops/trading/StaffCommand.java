@@ -99,7 +99,8 @@ public final class StaffCommand extends CommandGroup
     @Command(name = "demand", description = "Demand a second factor or single sign-on of all staff, or stop that.")
     static final class Demand extends ChangeCommand
     {
-        @Parameters(index = "0", paramLabel = "on|off", description = "On exempts only SERVICE and EMERGENCY logons.")
+        @Parameters(index = "0", paramLabel = "on|off",
+            description = "With on, only logons of the kinds SERVICE and EMERGENCY are exempt.")
         private Position position;
 
         @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
+import io.gavel.ops.cli.AccountArgument;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
@@ -29,8 +30,9 @@ public final class WhyCommand extends VenueCommand
     @Parameters(arity = "0..1", paramLabel = "ORDER", description = "The venue's id of the order, or the client's.")
     private String order;
 
-    @Option(names = "--account", paramLabel = "ID", description = "Only orders of this account.")
-    private long accountId;
+    @Option(names = "--account", paramLabel = "ACCOUNT",
+        description = "Only orders of this account: its id, or its trader's name.")
+    private AccountArgument account = AccountArgument.NONE;
 
     @Option(names = "--from", paramLabel = "TIME",
         description = "Search from this time on (default: the newest 8 million events).")
@@ -39,7 +41,7 @@ public final class WhyCommand extends VenueCommand
     @Override
     public Integer call() throws IOException, InterruptedException
     {
-        output.refuseIf(order == null && accountId == 0, "name an ORDER, or an --account");
+        output.refuseIf(order == null && !account.isGiven(), "name an ORDER, or an --account");
         final OrderSearch.Found found = find();
         if (found.orders().isEmpty())
         {
@@ -71,11 +73,11 @@ public final class WhyCommand extends VenueCommand
                     Members.parse(map.shards().get(id).members()), venue.operatorCredentials(output),
                     Duration.ofMinutes(2)));
             }
-            return find(searches, caveats);
+            return find(searches, caveats, account.id(client));
         }
     }
 
-    private OrderSearch.Found find(final List<OrderSearch> searches, final List<String> caveats)
+    private OrderSearch.Found find(final List<OrderSearch> searches, final List<String> caveats, final long accountId)
     {
         final List<OrderLife> orders = new ArrayList<>();
         for (final OrderSearch search : searches)

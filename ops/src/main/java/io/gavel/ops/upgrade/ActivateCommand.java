@@ -28,8 +28,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Puts the rules of a newer build into force, once every node runs one that has them. */
-@Command(name = "activate", description = "Put a newer build's rules into force, for good, once every node runs one.",
-    footer = {"", "On a venue with shards it does so on all of them, unless --shard names one."})
+@Command(name = "activate",
+    description = "Switch the venue to a newer release's rules, once every node runs that release.",
+    footer = {"", "This cannot be undone. On a venue with shards it switches all of them, unless --shard names one."})
 public final class ActivateCommand extends OperatorCommand
 {
     private static final long POLL_MS = 100;
@@ -38,11 +39,12 @@ public final class ActivateCommand extends OperatorCommand
     private ShardOption shard;
 
     @Parameters(index = "0", paramLabel = "VERSION",
-        description = "A behaviour version above the one that ./gavel status shows.")
+        description = "The number of the new behaviour (a set of rules). It must be above the one that ./gavel " +
+        "status shows.")
     private int version;
 
     @Option(names = "--timeout", defaultValue = "30s", paramLabel = "DURATION",
-        description = "For every node to follow them (default: ${DEFAULT-VALUE}).")
+        description = "How long to wait until every node follows the new rules (default: ${DEFAULT-VALUE}).")
     private Duration timeout;
 
     // By their ids, where there are several.

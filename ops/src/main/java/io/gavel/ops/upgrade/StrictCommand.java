@@ -23,7 +23,8 @@ public final class StrictCommand extends ChangeCommand
     }
 
     @Parameters(index = "0", paramLabel = "on|off",
-        description = "On cuts off the clients and gateways of release 113992e2; ./gavel status names them.")
+        description = "With on, the nodes refuse clients and gateways that are too old to prove who they are. " +
+        "./gavel status names those that are connected.")
     private Position position;
 
     @Mixin

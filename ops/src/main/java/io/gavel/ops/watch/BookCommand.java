@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Spelling;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.venue.HttpAnswer;
 import io.gavel.ops.venue.Patience;
@@ -16,6 +17,8 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Shows the book of one instrument, as the gateway has it. */
@@ -28,7 +31,7 @@ public final class BookCommand extends VenueCommand
     private static final Duration FOREVER = Duration.ofDays(36_500);
     private static final String CLEAR = "\033[H\033[2J";
 
-    @Parameters(index = "0", paramLabel = "SYMBOL", description = "Whose book.")
+    @Parameters(index = "0", paramLabel = "SYMBOL", description = "The instrument whose order book is shown.")
     private String symbol;
 
     @Option(names = "--depth", defaultValue = "10", paramLabel = "N",
@@ -52,7 +55,7 @@ public final class BookCommand extends VenueCommand
         output.refuseIf(duration != null && !isLive, "--for belongs to --live");
         final URI gateway = venue.gateways(output).listing(symbol);
         final BookView view = new BookView(symbol, depth);
-        view.snapshot(get(gateway,
+        view.snapshot(get(gateway, symbol,
             "/v1/marketdata/orderBook/L2?depth=" + depth + "&symbol=" + encoded(symbol)));
         if (!isLive)
         {
@@ -96,26 +99,51 @@ public final class BookCommand extends VenueCommand
         return URLEncoder.encode(symbol, StandardCharsets.UTF_8);
     }
 
-    /** The JSON document that a gateway has at a path. */
-    static JsonNode get(final URI gateway, final String path)
+    /** The JSON document that a gateway has about a symbol at a path. */
+    static JsonNode get(final URI gateway, final String symbol, final String path)
         throws IOException, InterruptedException
     {
-        final HttpAnswer response;
-        try
-        {
-            response = HttpAnswer.get(gateway.resolve(path), TIMEOUT);
-        }
-        catch (final IOException e)
-        {
-            throw new CommandFailure("no answer from the gateway at " + gateway + ": start it, or name it by --gateway",
-                e);
-        }
+        final HttpAnswer response = ask(gateway, path);
         final JsonNode body = Output.JSON.readTree(response.body());
+        if ("UNKNOWN_SYMBOL".equals(body.path("code").asText()))
+        {
+            final String meant = Spelling.nearest(symbol, symbols(gateway).stream())
+                .map(nearest -> "; did you mean " + nearest + "?").orElse("");
+            throw new CommandFailure(body.path("detail").asText() + meant, Errors.WRONG_ARGUMENT, null);
+        }
         if (response.status() != 200)
         {
             throw new CommandFailure(body.path("detail").asText("the gateway answered " + response.status()),
                 response.status() < 500 ? Errors.WRONG_ARGUMENT : Errors.FAILED, null);
         }
         return body;
+    }
+
+    private static List<String> symbols(final URI gateway) throws IOException, InterruptedException
+    {
+        final List<String> symbols = new ArrayList<>();
+        String cursor = "";
+        do
+        {
+            final JsonNode page = Output.JSON.readTree(
+                ask(gateway, "/v1/instruments" + (cursor.isEmpty() ? "" : "?cursor=" + encoded(cursor))).body());
+            page.path("instruments").forEach(each -> symbols.add(each.path("symbol").asText()));
+            cursor = page.path("next").asText("");
+        }
+        while (!cursor.isEmpty());
+        return symbols;
+    }
+
+    private static HttpAnswer ask(final URI gateway, final String path) throws InterruptedException
+    {
+        try
+        {
+            return HttpAnswer.get(gateway.resolve(path), TIMEOUT);
+        }
+        catch (final IOException e)
+        {
+            throw new CommandFailure("no answer from the gateway at " + gateway + ": start it, or name it by --gateway",
+                e);
+        }
     }
 }

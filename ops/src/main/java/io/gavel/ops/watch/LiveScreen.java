@@ -27,7 +27,7 @@ final class LiveScreen
     private static final int CTRL_C = 3;
 
     @Option(names = "--every", paramLabel = "DURATION",
-        description = "The time between two looks (default: 1s).")
+        description = "With --watch: the time between two updates (default: 1s).")
     private Duration interval;
 
     @Option(names = "--for", paramLabel = "DURATION",

@@ -28,7 +28,7 @@ public final class SnapshotCommand extends VenueCommand
     private ShardOption cluster;
 
     @Option(names = "--timeout", defaultValue = "60s", paramLabel = "DURATION",
-        description = "For all nodes to have taken it (default: ${DEFAULT-VALUE}).")
+        description = "How long to wait until all nodes have taken the snapshot (default: ${DEFAULT-VALUE}).")
     private Duration timeout;
 
     @Override

@@ -27,7 +27,8 @@ import java.util.stream.IntStream;
     description = "Say how the venue is and what is safe to do next, and show every node and the gateways.")
 public final class StatusCommand extends VenueCommand
 {
-    @Option(names = "--watch", description = "Look again and again; with --json one document on each line.")
+    @Option(names = "--watch",
+        description = "Repeat the status until Ctrl-C. With --json, print one document on each line.")
     private boolean isWatching;
 
     @Mixin

@@ -25,7 +25,7 @@ public final class TradesCommand extends VenueCommand
     // A gateway lets an address send 100 requests a second.
     private static final long PAUSE_MS = 10;
 
-    @Parameters(index = "0", paramLabel = "SYMBOL", description = "Whose trades.")
+    @Parameters(index = "0", paramLabel = "SYMBOL", description = "The instrument whose trades are written.")
     private String symbol;
 
     @Option(names = "--from", paramLabel = "TIME",
@@ -61,7 +61,7 @@ public final class TradesCommand extends VenueCommand
 
     private JsonNode wholePage(final URI gateway, final String path) throws IOException, InterruptedException
     {
-        final JsonNode page = BookCommand.get(gateway, path);
+        final JsonNode page = BookCommand.get(gateway, symbol, path);
         if (!page.path("missingShards").isEmpty())
         {
             throw new CommandFailure("the market data gateway of shard " + page.at("/missingShards/0") +

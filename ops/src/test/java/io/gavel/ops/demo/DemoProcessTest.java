@@ -70,6 +70,7 @@ class DemoProcessTest
             "-Dgavel.home=" + temporary, "-Djava.io.tmpdir=" + temporary);
         process = (QUICK == compilerLevel ? jvm.cached() : jvm)
             .process("demo", "--symbols", "1", "--rate", "20").arguments(List.of(options)).behind(prefix)
+            .directory(temporary)
             .environment(Map.of(LogFormat.VARIABLE, "json")).log(temporary.resolve("demo.log")).start().process();
         await().atMost(PATIENCE).until(() -> Files.exists(pointer()) || !process.isAlive());
         assertTrue(process.isAlive(), () -> "the demo ended: " + log());

@@ -75,9 +75,9 @@ class UpCommandTest
         final List<ProcessHandle> children = up.children().toList();
         assertEquals(5, children.size());
 
-        up.destroy();
-        assertTrue(up.waitFor(1, TimeUnit.MINUTES));
+        assertTrue(ok("down").contains("has stopped"));
         assertTrue(children.stream().noneMatch(ProcessHandle::isAlive));
+        assertTrue(up.waitFor(1, TimeUnit.MINUTES));
         assertTrue(log().endsWith("stopped; the data stays in " + folder.resolve("data") + "\n"), log());
         assertFalse(Files.exists(VenuePointer.ofProject()));
 

@@ -3,6 +3,7 @@ package io.gavel.ops.action;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Participant;
+import io.gavel.ops.cli.AccountArgument;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Participants;
 import io.gavel.schema.Scope;
@@ -10,7 +11,7 @@ import io.gavel.schema.Scope;
 /**
  * Whom a change is about: an account, a participant or the market.
  *
- * @param name   the account's id, or the participant as a person gave it.
+ * @param name   the account or the participant as a person gave it.
  * @param lookup gives the venue's id, once somebody is logged on.
  */
 public record Party(Scope scope, String name, Lookup lookup)
@@ -47,11 +48,16 @@ public record Party(Scope scope, String name, Lookup lookup)
         {
             return participant(who, output, "participant");
         }
-        if (!who.matches("[1-9]\\d{0,17}"))
+        final AccountArgument account = output.checked("account", () -> AccountArgument.parse(who));
+        if (account.trader() != null)
+        {
+            return new Party(Scope.ACCOUNT, account.toString(), account::id);
+        }
+        if (account.number() <= 0)
         {
             throw output.wrongArgument("account '" + who + "': expected the account's id, a number above 0");
         }
-        return account(Long.parseLong(who));
+        return account(account.number());
     }
 
     public ObjectNode document(final long id)

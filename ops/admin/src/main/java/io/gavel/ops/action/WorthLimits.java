@@ -11,6 +11,7 @@ import io.gavel.engine.account.Ledger;
 import io.gavel.ops.action.Change.Outcome;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Spelling;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.Scope;
 import io.gavel.schema.WorthType;
@@ -66,8 +67,9 @@ public final class WorthLimits
         final GavelClient client, final WorthType type, final String asset, final BigDecimal amount)
     {
         Behaviours.require(client, SchemaVersion.WORTH_LIMITS, type.name());
-        check(VenueOptions.join(client.assets()).stream().filter(each -> each.symbol().equals(asset)).findAny()
-            .orElseThrow(() -> new IllegalArgumentException("there is no asset " + asset)), amount);
+        final List<Asset> assets = VenueOptions.join(client.assets());
+        check(assets.stream().filter(each -> each.symbol().equals(asset)).findAny().orElseThrow(
+            () -> new IllegalArgumentException(Spelling.noAsset(asset, assets.stream().map(Asset::symbol)))), amount);
     }
 
     /** @throws IllegalArgumentException if a limit can't have this amount. Null passes. */

@@ -6,6 +6,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** A command that only holds others, and refuses a call that names none of them. */
 @Command(synopsisSubcommandLabel = "COMMAND")
 public abstract class CommandGroup implements Runnable
@@ -20,6 +23,13 @@ public abstract class CommandGroup implements Runnable
     public final void run()
     {
         throw new ParameterException(spec.commandLine(),
-            "name one of " + String.join(", ", spec.subcommands().keySet()));
+            "name one of " + shownNames(spec).collect(Collectors.joining(", ")));
+    }
+
+    /** The commands below one, without those that only keep an earlier name working. */
+    static Stream<String> shownNames(final CommandSpec group)
+    {
+        return group.subcommands().keySet().stream()
+            .filter(name -> !group.subcommands().get(name).getCommandSpec().usageMessage().hidden());
     }
 }

@@ -8,8 +8,8 @@ import picocli.CommandLine.Option;
 public final class ConsumerOption
 {
     @Option(names = "--consumer", paramLabel = "NAME", converter = Name.class,
-        description = "Name under which the nodes keep what it has not stored, or none (default: from this machine " +
-        "and its directory).")
+        description = "The name under which the nodes keep the events that this server has not stored yet, or none " +
+        "(default: from this machine and its directory).")
     private String name;
 
     /** Refuses what no consumer may be called. */

@@ -6,6 +6,8 @@ import io.gavel.client.UnknownSymbolException;
 import io.gavel.settings.Settings;
 import io.gavel.text.TextException;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
@@ -16,6 +18,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
@@ -32,6 +36,9 @@ public final class Errors
     /** Exit status where an argument was wrong. */
     public static final int WRONG_ARGUMENT = 2;
 
+    // What other programs call a command, and what Gavel calls it.
+    private static final Map<String, String> OTHER_WORDS = Map.of("stop", "down", "start", "up");
+
     private Errors()
     {
     }
@@ -46,7 +53,8 @@ public final class Errors
     {
         final CommandLine command = e.getCommandLine();
         final String name = command.getCommandSpec().qualifiedName();
-        command.getErr().println(name + ": " + firstLine(e.getMessage()) + nearest(e) + " (see " + name + " --help)");
+        command.getErr().println(name + ": " + withoutIndexes(firstLine(e.getMessage())) +
+            meant(e).map(word -> ": did you mean " + word + "?").orElse("") + " (see " + name + " --help)");
         return WRONG_ARGUMENT;
     }
 
@@ -56,11 +64,29 @@ public final class Errors
         return Settings.parsed(() -> parser.apply(text), e -> new TypeConversionException(e.getMessage()));
     }
 
-    /** What was meant, where picocli knows something that looks like it. */
-    private static String nearest(final ParameterException e)
+    /** picocli counts the arguments, and a person knows them by the names in the usage. */
+    private static String withoutIndexes(final String message)
     {
-        return e instanceof UnmatchedArgumentException unmatched ? unmatched.getSuggestions().stream().findFirst()
-            .map(suggestion -> ": did you mean " + suggestion + "?").orElse("") : "";
+        return message.replaceAll("positional parameter at index \\S+ \\((.*?)\\)", "$1")
+            .replaceFirst("^(Unmatched arguments?) (at|from) index \\d+", "$1");
+    }
+
+    /** The command or option that was probably meant. */
+    private static Optional<String> meant(final ParameterException e)
+    {
+        if (!(e instanceof UnmatchedArgumentException unmatched) || unmatched.getUnmatched().isEmpty())
+        {
+            return Optional.empty();
+        }
+        final CommandSpec spec = e.getCommandLine().getCommandSpec();
+        final String typed = unmatched.getUnmatched().get(0).replaceFirst("=.*", "");
+        if (typed.startsWith("-") || "help".equals(typed))
+        {
+            return Spelling.nearest(typed,
+                spec.options().stream().filter(option -> !option.hidden()).map(OptionSpec::longestName));
+        }
+        return Optional.ofNullable(OTHER_WORDS.get(typed)).filter(spec.subcommands()::containsKey)
+            .or(() -> Spelling.nearest(typed, CommandGroup.shownNames(spec)));
     }
 
     /**
@@ -108,9 +134,9 @@ public final class Errors
         }
         if (cause instanceof UnknownSymbolException unknown)
         {
-            return "symbol '" + unknown.symbol() +
-                "' is not listed at this venue: ./gavel instrument list names those that are, " +
-                "and ./gavel asset list the assets; ./gavel asset add adds one";
+            return "symbol '" + unknown.symbol() + "' is not listed at this venue: " +
+                Spelling.question(unknown.symbol(), unknown.listed().stream()) +
+                "./gavel instrument list shows the instruments, and ./gavel asset list the assets";
         }
         if (cause instanceof QueryRejectedException rejected)
         {

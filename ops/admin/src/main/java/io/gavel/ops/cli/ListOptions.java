@@ -14,7 +14,7 @@ public final class ListOptions
     @Option(names = "--limit", paramLabel = "N", description = "List at most so many (default: all).")
     private long limit = Long.MAX_VALUE;
 
-    @Option(names = "--after", paramLabel = "ID", description = "Go on behind the row with this id.")
+    @Option(names = "--after", paramLabel = "ID", description = "Continue the list after the row with this id.")
     private Long after;
 
     /**

@@ -10,6 +10,8 @@ import java.util.Optional;
 /** Participants as people name them. */
 public final class Participants
 {
+    private static final int NAMES_SEARCHED = 10_000;
+
     private Participants()
     {
     }
@@ -41,7 +43,15 @@ public final class Participants
         final Optional<Participant> found = named.isEmpty() && isId ?
             VenueOptions.await(client.directory().participant(Integer.parseInt(name))) : named;
         return found.map(Participant::participantId).orElseThrow(() -> output.wrongArgument(
-            what + " " + name + ": there is no such participant (./gavel participant list)"));
+            what + " " + name + ": there is no such participant" +
+            nearest(client, name).map(meant -> ": did you mean " + meant + "?").orElse("") + " (./gavel participant list)"));
+    }
+
+    /** The name that was probably meant. So that a typo costs little, a large venue is not searched to its end. */
+    static Optional<String> nearest(final GavelClient client, final String name)
+    {
+        return Spelling.nearest(name,
+            Pages.<Participant>all(client.directory()::participants).limit(NAMES_SEARCHED).map(Participant::name));
     }
 
     /**

@@ -15,7 +15,7 @@ import java.util.function.Function;
 final class Passwords
 {
     @Option(names = "--password-file", paramLabel = "FILE",
-        description = "Its first line is the password (default: $GAVEL_PASSWORD, or the venue's file).")
+        description = "A file whose first line is the password (default: $GAVEL_PASSWORD, or the venue's file).")
     private Path passwordFile;
 
     private final Map<String, List<String>> readingsByName = new ConcurrentHashMap<>();

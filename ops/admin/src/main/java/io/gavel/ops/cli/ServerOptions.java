@@ -37,7 +37,8 @@ public final class ServerOptions
     @Option(names = "--tls-self-signed", description = "Serve https beside http, with a self-signed certificate.")
     private boolean isSelfSigned;
 
-    @Option(names = "--tls-dir", paramLabel = "DIR", description = "Keeps that certificate (default: --data).")
+    @Option(names = "--tls-dir", paramLabel = "DIR",
+        description = "The directory that keeps the self-signed certificate (default: --data).")
     private Path tlsDirectory;
 
     @Option(names = "--requests", defaultValue = "100", paramLabel = "N",

@@ -14,6 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
+import javax.net.ssl.SSLContext;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -27,7 +28,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLContext;
 
 /**
  * Which venue a command is for, and who gives it. A mixin. The venue is the first of {@code --members},
@@ -152,6 +152,12 @@ public final class VenueOptions
             all.add(file.shards().get(all.size()).members());
         }
         return all;
+    }
+
+    /** Whether an option, or the context in use once the venue was looked for, names the venue. */
+    public boolean isNamed()
+    {
+        return search.isNamed();
     }
 
     /** The file that the venue was read from, once it has been found. */

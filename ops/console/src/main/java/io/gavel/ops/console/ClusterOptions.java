@@ -34,7 +34,7 @@ final class ClusterOptions
     private String backup;
 
     @Option(names = "--drills", paramLabel = "DIR",
-        description = "Of the drills' reports (default: that of ./gavel drill).")
+        description = "The directory with the reports of drills (default: that of ./gavel drill).")
     private Path drills;
 
     void applyTo(final Console.Settings settings, final Output output)

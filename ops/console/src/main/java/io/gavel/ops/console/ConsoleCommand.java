@@ -67,7 +67,8 @@ public final class ConsoleCommand extends ServerCommand
     private Path singleSignOn;
 
     @Option(names = "--own-name", defaultValue = "console", paramLabel = "NAME",
-        description = "The console's own logon, by which it gives people passes (default: ${DEFAULT-VALUE}).")
+        description = "The participant as which the console itself logs on, to vouch for the people who have signed " +
+        "in (default: ${DEFAULT-VALUE}).")
     private String ownName;
 
     @Option(names = "--own-password-file", paramLabel = "FILE",

@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Makes a venue of this build from the files of release b0dbf227. */
-@Command(name = "upgrade", description = "Carry a stopped venue of release b0dbf227 over, from its final snapshot.",
+@Command(name = "upgrade", description = "Convert the data of a stopped venue that Gavel's earliest release wrote.",
     footer = {
         "",
         "OLD is only read. NEW appears once its balances and books were found equal to OLD's. The files of later",

@@ -5,6 +5,7 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.venue.LocalClientGateway;
+import io.gavel.ops.venue.StopRequest;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.venue.VenuePointer;
@@ -13,8 +14,8 @@ import io.gavel.sandbox.crowd.Crowd;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-import java.io.Closeable;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import java.util.concurrent.TimeUnit;
     footer = {
         "",
         "A node or gateway that dies (try kill -9) is started again after a moment, and trading goes on.",
+        "Ctrl-C stops the demo, and so does ./gavel down from another terminal.",
         "With --for, the exit status is 0 only where every command was answered once, all nodes have the same state",
         "hash, and gateways and reporter have every event without a gap."
     })
@@ -49,14 +51,16 @@ public final class DemoCommand extends GavelCommand
     private int rate;
 
     @Option(names = "--venues", paramLabel = "N", defaultValue = "1",
-        description = "Venues, 1 to 5. The others have one node, and are followed by ITCH (default: ${DEFAULT-VALUE}).")
+        description = "How many venues, 1 to 5. Each further venue has one node, and the first venue follows its " +
+        "prices by ITCH (default: ${DEFAULT-VALUE}).")
     private int venues;
 
     @Option(names = "--shards", paramLabel = "N", defaultValue = "1",
         description = "Clusters of three nodes that share the instruments, 1 to 4 (default: ${DEFAULT-VALUE}).")
     private int shards;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Of everything random (default: a new one, printed).")
+    @Option(names = "--seed", paramLabel = "N",
+        description = "The seed of all random choices, to repeat a run (default: a new one, printed).")
     private Long seed;
 
     @Option(names = "--tls", description = "Serve page, APIs and SDK over TLS, too, with a self-signed certificate.")
@@ -72,7 +76,8 @@ public final class DemoCommand extends GavelCommand
     private boolean leavesDeadNodes;
 
     private final DemoVenues others = new DemoVenues();
-    private Closeable accessFile;
+    private AccessFiles accessFiles;
+    private FileChannel stopLock;
     private volatile boolean isInterrupted;
 
     @Override
@@ -108,13 +113,14 @@ public final class DemoCommand extends GavelCommand
                 demo.startBroker();
             }
             final Path pointer = VenuePointer.ofProject();
-            accessFile = demo.access().undoing(pointer.resolveSibling(DemoAccess.FILE_NAME));
+            accessFiles = new AccessFiles(demo.access());
             final ShutdownHook hook = ShutdownHook.add("demo", () -> onSignal(demo, pointer));
-            demo.access().write(pointer.resolveSibling(DemoAccess.FILE_NAME));
+            final Path accessFile = accessFiles.write(this::progress);
+            stopLock = StopRequest.watchDemo(demo.venue().directory());
             VenuePointer.write(pointer, demo.venue().venueFile());
             try
             {
-                introduce(demo, context);
+                introduce(demo, context, accessFile);
                 run(demo);
                 return summarize(demo);
             }
@@ -123,6 +129,7 @@ public final class DemoCommand extends GavelCommand
                 if (hook.withdraw())
                 {
                     removeFiles(demo, pointer);
+                    stopLock.close();
                 }
             }
         }
@@ -131,7 +138,7 @@ public final class DemoCommand extends GavelCommand
     private void removeFiles(final Demo demo, final Path pointer) throws IOException
     {
         VenuePointer.remove(pointer, demo.venue().venueFile());
-        accessFile.close();
+        accessFiles.close();
     }
 
     private void progress(final String line)
@@ -161,7 +168,7 @@ public final class DemoCommand extends GavelCommand
         }
     }
 
-    private void introduce(final Demo demo, final VenueContext context)
+    private void introduce(final Demo demo, final VenueContext context, final Path accessFile)
     {
         final String page = demo.page();
         final DemoAccess access = demo.access();
@@ -192,7 +199,7 @@ public final class DemoCommand extends GavelCommand
             "  ./gavel report statement --of alice\n" +
             "  echo wire-1 " + demo.person().accountId() + " " + DemoMarket.CURRENCY + " 500 CREDITED >> " +
             demo.deposits() + "\n" +
-            "Or paste into node, after npm install ccxt (scripts find address and key in .gavel/demo.json):\n" +
+            "Or paste into node, after npm install ccxt (scripts find address and key in " + accessFile + "):\n" +
             access.ccxt().indent(2) +
             "Or the SDK's example in docs/trading/sdk.md, whose arguments are:\n" +
             "  " + demo.venue().members() + " " + demo.person().name() + " " + new String(demo.person().password()) +

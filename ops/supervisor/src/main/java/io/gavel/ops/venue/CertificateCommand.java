@@ -71,7 +71,7 @@ public final class CertificateCommand extends CommandGroup
         return certificate.getNotAfter().toInstant();
     }
 
-    @Command(name = "show", description = "List the certificates in a folder, with their names and ends.")
+    @Command(name = "show", description = "List the certificates in a folder, with their names and expiry dates.")
     static final class Show extends InFolder
     {
         private final ObjectNode document = Output.object();

@@ -38,7 +38,8 @@ public final class InitCommand extends GavelCommand
     private static final int GROUPS_MAX = 32;
 
     @Parameters(index = "0", paramLabel = "DIR", description =
-        "A folder that is empty, or not there yet. With --shards also a venue's, which gets those that it lacks.")
+        "A folder that is empty, or not there yet. With --shards it may be the folder of an existing venue, which " +
+        "then gets the shards that it lacks.")
     private Path directory;
 
     @Option(names = "--hosts", split = ",", paramLabel = "HOST",

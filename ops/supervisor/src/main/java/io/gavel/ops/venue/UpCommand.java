@@ -30,6 +30,7 @@ import java.util.stream.Stream;
     footer = {
         "",
         "A process that dies is started again. The first start applies the folder's market.yaml.",
+        "Ctrl-C stops the venue, and so does ./gavel down from another terminal.",
         "With --for, the exit status is 0 only where every process serves at the end."
     })
 public final class UpCommand extends GavelCommand
@@ -59,8 +60,10 @@ public final class UpCommand extends GavelCommand
         {
             if (lock == null)
             {
-                throw new CommandFailure(directory + " is up already: see ./gavel status --venue " + directory);
+                throw new CommandFailure(directory + " is up already: see ./gavel status --venue " + directory +
+                    ", or stop it by ./gavel down " + directory);
             }
+            StopRequest.watch(lock);
             final FirstStart first = new FirstStart(folder);
             first.check();
             // Null on a machine that has only the nodes of further shards.
@@ -126,7 +129,8 @@ public final class UpCommand extends GavelCommand
 
     private String lastLine()
     {
-        return duration == null ? "Ctrl-C ends it." : "It ends by itself in " + duration.toSeconds() + " s.";
+        return duration == null ? "Ctrl-C ends it. So does ./gavel down " + directory :
+            "It ends by itself in " + duration.toSeconds() + " s, or sooner by ./gavel down " + directory;
     }
 
     private List<String> problems(final FolderVenue venue) throws InterruptedException

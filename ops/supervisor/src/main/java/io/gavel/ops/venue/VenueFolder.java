@@ -239,11 +239,16 @@ public record VenueFolder(Path path)
         return Files.exists(path.resolve(PROCESSES));
     }
 
+    Path lockFile()
+    {
+        return data().resolve("up.lock");
+    }
+
     /** Keeps a second {@code up} away until the channel is closed; null where one runs. */
     FileChannel lock() throws IOException
     {
-        final FileChannel channel = FileChannel.open(
-            Secrets.directory(data()).resolve("up.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        Secrets.directory(data());
+        final FileChannel channel = FileChannel.open(lockFile(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         boolean isHeld = false;
         try
         {
