@@ -12,13 +12,16 @@ import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.QueryCommand;
+import io.gavel.ops.cli.Spelling;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.venue.Asset;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -93,7 +96,10 @@ final class TermsCommands
             final Optional<FundingTerms> known = FundingTermsChanges.funded(client, asset).map(FundedAsset::terms);
             if (known.isEmpty() && custodian == null)
             {
-                throw output.wrongArgument(asset + " has no funding terms yet: name its --custodian");
+                final List<String> assets = VenueOptions.await(client.assets()).stream().map(Asset::symbol).toList();
+                throw output.wrongArgument(assets.contains(asset) ?
+                    asset + " has no funding terms yet: name its --custodian" :
+                    Spelling.noAsset(asset, assets.stream()));
             }
             final FundingTerms now = known.orElse(FundingTexts.defaults(asset));
             final int custodianId = custodian == null ? now.custodianId() : NONE.equalsIgnoreCase(custodian) ?

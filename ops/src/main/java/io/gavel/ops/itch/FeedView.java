@@ -11,6 +11,7 @@ import io.gavel.itch.receiver.ItchListener;
 import io.gavel.itch.receiver.ItchReceiver;
 import io.gavel.itch.receiver.ItchReceiver.State;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Spelling;
 import io.gavel.ops.cli.Table;
 import io.gavel.schema.Side;
 
@@ -18,8 +19,10 @@ import java.math.BigDecimal;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -34,6 +37,7 @@ final class FeedView implements ItchListener
 
     private final Map<String, String> symbolOfAlias = new HashMap<>();
     private final Output output;
+    private final Set<String> listed = new HashSet<>();
     private final String symbol;
     private final int depth;
     private final Supplier<JsonNode> directory;
@@ -83,7 +87,8 @@ final class FeedView implements ItchListener
             receiver.books().orderCount() + " resting orders" : ""));
         if (State.LIVE == state && null != symbol && !hasFoundSymbol)
         {
-            throw output.wrongArgument("the feed has no symbol " + symbol + ": leave it out to see all");
+            throw output.wrongArgument("the feed has no symbol " + symbol + ": " +
+                Spelling.question(symbol, listed.stream()) + "leave it out to see all");
         }
     }
 
@@ -98,6 +103,10 @@ final class FeedView implements ItchListener
     public void onMessage(final long sequence, final ItchDecoder message, final ItchBook book)
     {
         final String name = null == book ? null : symbolOf(book.stock());
+        if (null != name && 'R' == message.type().code())
+        {
+            listed.add(name);
+        }
         if (null != symbol && symbol.equals(name) && 'R' == message.type().code())
         {
             chosen = book;

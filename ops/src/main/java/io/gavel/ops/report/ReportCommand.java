@@ -6,6 +6,7 @@ import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Spelling;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.reporter.Kind;
 import io.gavel.reporter.Reports;
@@ -212,7 +213,9 @@ public final class ReportCommand extends VenueCommand
         }
         catch (final ReportException e)
         {
-            throw e.isOfQuery() ? output.wrongArgument(e.getMessage()) : new CommandFailure(e.getMessage(), e);
+            final String meant = Spelling.nearest(e.symbol(), e.listed().stream())
+                .map(symbol -> ": did you mean " + symbol + "?").orElse("");
+            throw e.isOfQuery() ? output.wrongArgument(e.getMessage() + meant) : new CommandFailure(e.getMessage(), e);
         }
     }
 

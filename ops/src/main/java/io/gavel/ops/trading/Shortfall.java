@@ -105,20 +105,20 @@ public record Shortfall(long accountId, String asset, BigDecimal amount, String 
             return Rejections.sentence(RejectReason.INSUFFICIENT_BALANCE) + " (the account could not be read: " +
                 Errors.describe(e) + ")";
         }
-        final boolean isHeld = has.held().signum() > 0;
         final String needed = amount == null ? asset : shown(amount, has);
+        final String held = has.held().signum() == 0 ? "" :
+            " (another " + shown(has.held(), has) + " is held for open orders or withdrawals)";
         return RejectReason.INSUFFICIENT_BALANCE + ": " + sentence.formatted(needed) + ", and account " + accountId +
-            " has " + shown(has.available(), has) + " free" +
-            (isHeld ? " (another " + shown(has.held(), has) + " is held for open orders or withdrawals)" : "") +
-            ": ask for less, " + (isHeld ? "cancel what holds it, " : "") +
-            "or have more deposited (./gavel account deposit " + accountId + " AMOUNT " + asset + ")" + debtHint(has);
+            " has " + shown(has.available(), has) + " free" + held + ": " + remedy(has);
     }
 
-    private String debtHint(final Account.Balance has)
+    private String remedy(final Account.Balance has)
     {
+        final String usual = "ask for less, " + (has.held().signum() == 0 ? "" : "cancel what holds the rest, ") +
+            "or have more deposited (./gavel account deposit " + accountId + " AMOUNT " + asset + ")";
         final boolean seemsEnough = amount != null && has.available().compareTo(amount) >= 0;
-        return seemsEnough || has.debt().signum() > 0 ?
-            ". A debt of the trader also holds funds back: see ./gavel account debts" : "";
+        return seemsEnough ? "either a debt of its trader holds it back (see ./gavel account debts), or it does not " +
+            "cover a fee. For a fee, " + usual : usual;
     }
 
     private String shown(final BigDecimal figure, final Account.Balance has)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.GavelClient;
 import io.gavel.monitoring.LogFormat;
 import io.gavel.ops.Gavel;
+import io.gavel.ops.Run;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenuePointer;
@@ -114,9 +115,9 @@ class DemoProcessTest
         await().atMost(PATIENCE).until(
             () -> Files.readString(directory.resolve("logs/reporter.log"))
                 .contains("\"message\":\"event feed: LIVE"));
-        process.destroy();
+        assertEquals("The demo has stopped.", Run.of("down", directory.toString()).out().strip());
+        assertTrue(children.stream().noneMatch(ProcessHandle::isAlive));
         assertTrue(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS));
-        await().atMost(PATIENCE).until(() -> children.stream().noneMatch(ProcessHandle::isAlive));
         assertFalse(Files.exists(directory), () -> directory + " is still there: " + log());
         assertFalse(Files.exists(pointer()));
         assertFalse(Files.exists(file));

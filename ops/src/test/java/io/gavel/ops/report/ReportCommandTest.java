@@ -76,6 +76,15 @@ class ReportCommandTest
     }
 
     @Test
+    void shouldSuggestTheNearestSymbol()
+    {
+        final Run run = report("holders --asset UDS");
+
+        assertEquals(2, run.status());
+        assertTrue(run.err().contains("did you mean USD?"), run.err());
+    }
+
+    @Test
     void shouldPrintATableJsonOrCsv() throws IOException
     {
         assertTrue(report("holders --of alice").out().startsWith("""

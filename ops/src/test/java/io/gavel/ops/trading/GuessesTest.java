@@ -74,8 +74,8 @@ class GuessesTest
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         account show carol                                  | account 1 of carol
-        account status house VERIFIED --why x               | account 4
-        fees account house --why x                          | account 4
+        account status house SUSPENDED --why x              | account 4
+        fees account carol --why x                          | account 1
         limit set account house MAX_OPEN_ORDERS 9 --why x   | account of house
         kill account house --why x --json                   | "ownerId":4
         order list --account carol CAROL                    | AAPL
@@ -110,7 +110,7 @@ class GuessesTest
         "funding deposit 1 1 APPL --reference r --why x", "funding set APPL --fee 1 --why x",
         "collar set APPL --static 100 --why x", "instrument delist APPL --why x",
         "instrument set APPL --group 1 --why x",
-        "asset set APPL --outside-id x", "limit set account 1 MAX_DAY_WORTH 1 --asset APPL --why x",
+        "asset set APPL --outside-id x --why x", "limit set account 1 MAX_DAY_WORTH 1 --asset APPL --why x",
         "instrument add X --base APPL --quote USD"})
     void shouldSuggestTheNearestSymbol(final String line)
     {

@@ -8,6 +8,7 @@ import io.gavel.reporter.ledger.JoinedLedger;
 import io.gavel.reporter.ledger.LedgerReader;
 import io.gavel.reporter.ledger.LedgerView;
 import io.gavel.venue.Asset;
+import io.gavel.venue.Listing;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -253,8 +254,9 @@ public final class Selection
     /** The asset that a name of the query gives the symbol of. */
     public Optional<Asset> asset(final String name)
     {
-        return query.read(name, "the symbol of an asset",
-            symbol -> catalog.asset(symbol).or(() -> newest.asset(symbol)).orElse(null));
+        return query.text(name).map(symbol -> catalog.asset(symbol).or(() -> newest.asset(symbol))
+            .orElseThrow(() -> query.wrong(name, "the symbol of an asset")
+            .ofSymbol(symbol, newest.assets().stream().map(Asset::symbol).toList())));
     }
 
     /** Which asset ids {@code asset} means: all, where it is not given. */
@@ -271,7 +273,8 @@ public final class Selection
             .map(each -> each.instrumentIds(symbol)).filter(found -> !found.isEmpty()).findFirst().orElse(Set.of()));
         if (ids.isPresent() && ids.get().isEmpty())
         {
-            throw query.wrong("symbol", "that of an instrument");
+            throw query.wrong("symbol", "that of an instrument").ofSymbol(
+                query.text("symbol").orElseThrow(), newest.instruments().stream().map(Listing::symbol).toList());
         }
         return id -> ids.isEmpty() || ids.get().contains(id);
     }

@@ -136,7 +136,8 @@ public final class Errors
         {
             return "symbol '" + unknown.symbol() + "' is not listed at this venue: " +
                 Spelling.question(unknown.symbol(), unknown.listed().stream()) +
-                "./gavel instrument list shows the instruments, and ./gavel asset list the assets";
+                "./gavel instrument list shows the instruments, and ./gavel asset list the assets; " +
+                "./gavel asset add adds an asset";
         }
         if (cause instanceof QueryRejectedException rejected)
         {

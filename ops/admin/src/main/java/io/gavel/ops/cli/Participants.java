@@ -43,8 +43,7 @@ public final class Participants
         final Optional<Participant> found = named.isEmpty() && isId ?
             VenueOptions.await(client.directory().participant(Integer.parseInt(name))) : named;
         return found.map(Participant::participantId).orElseThrow(() -> output.wrongArgument(
-            what + " " + name + ": there is no such participant" +
-            nearest(client, name).map(meant -> ": did you mean " + meant + "?").orElse("") + " (./gavel participant list)"));
+            what + " " + name + ": there is no such participant (./gavel participant list)"));
     }
 
     /** The name that was probably meant. So that a typo costs little, a large venue is not searched to its end. */
