@@ -99,7 +99,7 @@ record NodeMonitor(
         meters.counter("gavel_engine_messages_total", "Commands, queries and resumes.", figures::commandCount);
         meters.counter("gavel_engine_trades_total", "Trades.", figures::trades);
         meters.gauge("gavel_engine_event_seq", "Number of the last event.", figures::eventSeq);
-        meters.gauge("gavel_engine_behaviour_version", "Which rules hold.", figures::behaviourVersion);
+        meters.gauge("gavel_engine_behaviour_version", "The behaviour version in force.", figures::behaviourVersion);
         meters.counter("gavel_node_errors_total", "Errors of any thread.", errors::count);
         meters.gauge("gavel_node_id", "The node's id.", context.node()::nodeId, "version", NodeBuild.version());
     }
@@ -126,10 +126,10 @@ record NodeMonitor(
             () -> status.stalledHosts().size());
         meters.gauge("gavel_standby_lag_seconds", "For how long the standby region has lacked what the node has.",
             () -> seconds(host.standbyLagMs()));
-        meters.gauge("gavel_cluster_log_position_bytes", "Log that the node has.", status::logPosition);
-        meters.gauge("gavel_cluster_commit_position_bytes", "Log that a majority has.",
+        meters.gauge("gavel_cluster_log_position_bytes", "Log position that the node has.", status::logPosition);
+        meters.gauge("gavel_cluster_commit_position_bytes", "Log position that a majority has.",
             counter(AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID));
-        meters.gauge("gavel_cluster_service_position_bytes", "Log that is executed.", figures::serviceLogPosition);
+        meters.gauge("gavel_cluster_service_position_bytes", "Log position executed.", figures::serviceLogPosition);
     }
 
     private void registerStorage(final Meters meters)
@@ -156,7 +156,7 @@ record NodeMonitor(
     private void registerSessions(final Meters meters)
     {
         meters.gauge("gavel_sessions", "Open sessions.", figures::sessions);
-        meters.gauge("gavel_sessions_capacity", "Sessions at most.", sessions::capacity);
+        meters.gauge("gavel_sessions_capacity", "Limit of open sessions.", sessions::capacity);
         meters.counter("gavel_sessions_ended_total", "Sessions closed as they sent garbage.",
             figures::sessionsEndedCount);
         meters.counter("gavel_logons_failed_total", "Wrong names or passwords.", figures.failedLogons()::count);

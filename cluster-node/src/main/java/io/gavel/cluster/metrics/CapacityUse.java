@@ -69,14 +69,14 @@ public final class CapacityUse
     {
         meters.gauge("gavel_capacity_bytes", "Memory that the state may take; 0 while the venue has no capacity set.",
             () -> capacityBytes);
-        meters.gauge("gavel_capacity_used_bytes", "What all tables hold.", () -> usedBytes);
+        meters.gauge("gavel_capacity_used_bytes", "Memory that all tables use.", () -> usedBytes);
         meters.gauge("gavel_capacity_needed_bytes", "The least capacity with each table within its share.",
             () -> neededBytes);
         meters.flag("gavel_capacity_disk_full", "1 while new orders are refused for the leader's disk.",
             () -> isDiskFull);
         for (final Table table : TABLES)
         {
-            meters.gauge("gavel_capacity_table_used_bytes", "What a table's rows take.",
+            meters.gauge("gavel_capacity_table_used_bytes", "Memory that a table's rows use.",
                 () -> liveBytes.get(table.ordinal()), "table", Meters.label(table));
         }
     }

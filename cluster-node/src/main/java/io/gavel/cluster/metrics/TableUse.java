@@ -194,7 +194,7 @@ public final class TableUse
         {
             final String name = Meters.label(table);
             meters.gauge("gavel_engine_table_rows", "Rows in use.", bound::used, "table", name);
-            meters.gauge("gavel_engine_table_capacity_rows", "Rows at most.",
+            meters.gauge("gavel_engine_table_capacity_rows", "Rows that a table can hold.",
                 () -> 0 == bound.max() ? Integer.MAX_VALUE : bound.max(), "table", name);
         });
         bounds.forEach(bound -> bound.register(meters));

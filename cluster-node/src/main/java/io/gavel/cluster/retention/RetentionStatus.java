@@ -65,9 +65,9 @@ record RetentionStatus(boolean isOn, long logStart, long logEnd, long eventsStar
     static void register(final Meters meters, final Supplier<RetentionStatus> status)
     {
         meters.flag("gavel_retention_on", "1 where the node deletes by itself.", () -> status.get().isOn);
-        meters.flag("gavel_retention_failing", "1 while it can't, or a cold file is damaged.",
+        meters.flag("gavel_retention_failing", "1 while retention fails, or a cold file is damaged.",
             () -> !status.get().problem.isEmpty());
-        meters.gauge("gavel_retention_cold_bytes", "Cold files.", () -> status.get().coldBytes);
+        meters.gauge("gavel_retention_cold_bytes", "Size of the cold event files.", () -> status.get().coldBytes);
         meters.gauge("gavel_retention_held_bytes", "The most that a consumer keeps from being deleted.",
             () -> status.get().consumers.stream().mapToLong(Reader::heldBytes).max().orElse(0));
         meters.gauges("gavel_consumer_lag_bytes", "Events that a named consumer has not stored.", "consumer",
