@@ -8,10 +8,10 @@ import java.util.stream.Stream;
  */
 public enum NodeSetting
 {
-    /** Which defaults hold. */
+    /** Chooses the default values of all other keys. */
     PROFILE("gavel.profile", "small or production", "small", "small"),
 
-    /** Which of the members this node is. */
+    /** This node's position in gavel.members, counted from 0. */
     NODE_ID("gavel.node.id", "a number from 0", null, null),
 
     /** All nodes of the venue. */
@@ -48,7 +48,7 @@ public enum NodeSetting
     /** A follower that hears nothing from the leader for so long calls an election. */
     LEADER_HEARTBEAT_TIMEOUT("gavel.leader.heartbeat.timeout", "a duration such as 500ms", "400ms", "1s"),
 
-    /** How often an idle leader tells that it lives. */
+    /** How often an idle leader sends a heartbeat to the other nodes. */
     LEADER_HEARTBEAT_INTERVAL("gavel.leader.heartbeat.interval", "a duration such as 100ms", "100ms", "200ms"),
 
     /** How long a candidate waits for votes. It doubles while elections run out of time. */
@@ -120,25 +120,25 @@ public enum NodeSetting
     /** Whether the node takes snapshots and deletes by itself. Auto: in a new venue, and not in an upgraded one. */
     RETENTION("gavel.retention", "auto, on or off", "auto", "auto"),
 
-    /** The leader has a snapshot taken after so much log. */
+    /** The nodes take a snapshot each time the log has grown by this much. */
     SNAPSHOT_LOG_SIZE("gavel.snapshot.log.size", "a size from 64k, or unlimited", "1g", "4g"),
 
-    /** The leader has a snapshot taken after so long, if the log has grown. */
+    /** The nodes take a snapshot after this time, if the log has grown. */
     SNAPSHOT_INTERVAL("gavel.snapshot.interval", "an age or unlimited", "1h", "1h"),
 
-    /** Older log and snapshots are deleted. */
+    /** Log and snapshots that are older than this are deleted. */
     LOG_KEEP_AGE("gavel.log.keep.age", "an age or unlimited", "7d", "7d"),
 
-    /** Log that is kept. */
+    /** How much log a node keeps. */
     LOG_KEEP_SIZE("gavel.log.keep.size", "a size or unlimited", "4g", "64g"),
 
-    /** Snapshots that are kept, together. */
+    /** How much space all kept snapshots may take together. */
     SNAPSHOT_KEEP_SIZE("gavel.snapshot.keep.size", "a size or unlimited", "2g", "32g"),
 
-    /** Older events leave the data directory. */
+    /** Events that are older than this leave the data directory. */
     EVENTS_KEEP_AGE("gavel.events.keep.age", "an age or unlimited", "30d", "30d"),
 
-    /** Events that the data directory keeps. */
+    /** How much space events may take in the data directory. */
     EVENTS_KEEP_SIZE("gavel.events.keep.size", "a size or unlimited", "8g", "256g"),
 
     /** Log, and events, that a node or a consumer that is behind may hold beyond the limits. */
@@ -150,10 +150,10 @@ public enum NodeSetting
     /** Where old events go, compressed. By default they are deleted. */
     COLD_DIR("gavel.events.cold.dir", "a directory", "", ""),
 
-    /** Older cold files are deleted. */
+    /** Files in gavel.events.cold.dir that are older than this are deleted. */
     COLD_KEEP_AGE("gavel.events.cold.keep.age", "an age or unlimited", "365d", "365d"),
 
-    /** Cold files that are kept, together. */
+    /** How much space the files in gavel.events.cold.dir may take together. */
     COLD_KEEP_SIZE("gavel.events.cold.keep.size", "a size or unlimited", "unlimited", "unlimited"),
 
     /** How long a node waits for a peer that can fill a hole in its event stream. */
