@@ -9,10 +9,13 @@ import io.gavel.cluster.backup.Backup;
 import io.gavel.cluster.backup.BackupContext;
 import io.gavel.cluster.backup.Restore;
 import io.gavel.cluster.backup.RestoreResult;
+import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.storage.ArchiveCheck;
 import io.gavel.cluster.storage.LogAudit;
 import io.gavel.cluster.storage.NodeFiles;
+import io.gavel.cluster.storage.NodeStorage;
 import io.gavel.cluster.storage.ReadingProgress;
+import io.gavel.cluster.storage.StorageException;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import java.io.IOException;
@@ -106,6 +109,27 @@ class BackupHistoryTest
         assertWhole(dir, now);
         assertEquals(1, setAside().size());
         assertWhole(setAside().get(0), lost);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldBeginAnewUnderAVenueThatIsRestoredToBeforeAllThatItKeeps() throws IOException
+    {
+        final long kept = trade(1);
+        copy();
+        final Path early = Files.move(dir, temporary.resolve("early"));
+        purgeNode();
+        final long lost = copy();
+        assertTrue(NodeStorage.read(NodeFiles.ofLocked(dir)).log().startPosition() > kept);
+        cluster.stop(0);
+        IoUtil.delete(cluster.dataDir(0).toFile(), false);
+        Restore.run(early, List.of(cluster.dataDir(0)), Long.MAX_VALUE, Long.MAX_VALUE, ReadingProgress.NONE);
+        cluster.start(0);
+        trade(1);
+
+        assertWhole(dir, copy());
+        assertEquals(1, setAside().size());
+        assertEquals(lost, restore(setAside().get(0)).logPosition());
     }
 
     @Test
@@ -210,6 +234,21 @@ class BackupHistoryTest
             trader.awaitAnswers(0);
         }
         return cluster.statusLong(0, "commitPosition");
+    }
+
+    /** Trades until the node has deleted the first file of its log and of its events. */
+    private void purgeNode()
+    {
+        cluster.stop(0);
+        cluster.start(cluster.context(0).set(NodeSetting.RETENTION, "on").set(NodeSetting.LOG_KEEP_SIZE, "1m")
+            .set(NodeSetting.EVENTS_KEEP_SIZE, "1m").conclude());
+        await().atMost(Duration.ofMinutes(2)).pollInSameThread().ignoreException(StorageException.class).until(() ->
+        {
+            trade(100);
+            snapshot();
+            final NodeStorage node = NodeStorage.read(NodeFiles.ofLocked(cluster.dataDir(0)));
+            return node.log().startPosition() > 0 && node.catalog().events().startPosition() > 0;
+        });
     }
 
     private void loseFrom(final long logPosition) throws IOException

@@ -51,6 +51,12 @@ public final class ShardPage
         return older.stream().max(Comparator.comparingInt(ShardMap::count));
     }
 
+    /** Whether a node says that it is part of a cluster with a leader, and has caught up. Waits a second or two. */
+    public static boolean isCurrent(final Members.Node node)
+    {
+        return ask(node).filter(Answer::isCurrent).isPresent();
+    }
+
     private static Optional<Answer> ask(final Members.Node node)
     {
         try (InputStream body = KnownMembers.open(node, PATH))

@@ -26,7 +26,11 @@ final class CopyComparison
     /** What the node has, from the best to the worst. */
     enum Verdict
     {
-        SAME, BEHIND, DIFFERENT
+        SAME,
+        BEHIND,
+        /** Its log ends before the copy's begins, so there is nothing to compare. */
+        BEFORE,
+        DIFFERENT
     }
 
     private static final int REPLAY_STREAM_ID = 1;
@@ -86,6 +90,10 @@ final class CopyComparison
             !hasMessage(theirs, theirEnd, LastMessage.before(copy.files(), ours, end), end))
         {
             return Verdict.DIFFERENT;
+        }
+        if (theirEnd <= ours.startPosition() && ours.recordingId() == copy.recordingLog().logRecordingId())
+        {
+            return Verdict.BEFORE;
         }
         return theirEnd < ourEnd ? Verdict.BEHIND : Verdict.SAME;
     }

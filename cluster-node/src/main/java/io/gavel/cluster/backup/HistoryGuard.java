@@ -9,6 +9,7 @@ import io.gavel.cluster.storage.NodeStorage;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.venue.ConsumerCalls;
 import io.gavel.venue.Members;
+import io.gavel.venue.ShardPage;
 import java.nio.file.Files;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -56,14 +57,14 @@ final class HistoryGuard
             hasUnprovenSnapshot |= Verdict.SAME == found && isForLog && comparison.hasUnreachedSnapshot();
             return found;
         });
-        if (Verdict.DIFFERENT == verdict)
+        if (Verdict.DIFFERENT == verdict || Verdict.BEFORE == verdict)
         {
             hasMetDifference.set(true);
         }
         if (Verdict.SAME != verdict)
         {
             throw new AeronException("the node at " + archiveEndpoint +
-                (Verdict.BEHIND == verdict ? " is behind the copy" : " has another history than the copy"));
+                (Verdict.DIFFERENT == verdict ? " has another history than the copy" : " is behind the copy"));
         }
         if (hasUnprovenSnapshot)
         {
@@ -92,7 +93,10 @@ final class HistoryGuard
     {
         try
         {
-            return Verdict.DIFFERENT == ask(node.archiveEndpoint(), CopyComparison::run);
+            // A node that has lost its files, or was away, is far behind too, until it has caught up.
+            final boolean hasCaughtUp = ShardPage.isCurrent(node);
+            final Verdict verdict = ask(node.archiveEndpoint(), CopyComparison::run);
+            return Verdict.DIFFERENT == verdict || Verdict.BEFORE == verdict && hasCaughtUp;
         }
         catch (final AeronException e)
         {
