@@ -7,11 +7,15 @@ import io.gavel.cluster.storage.LogAudit;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** What an audit found, as a document and for a person. */
 final class AuditReport
 {
+    private static final int NOT_COMMITTED_COLUMN = 4;
+
     private AuditReport()
     {
     }
@@ -50,13 +54,13 @@ final class AuditReport
         final StringBuilder text = new StringBuilder();
         if (!result.nodes().isEmpty())
         {
-            final Table table = new Table("DIRECTORY", ">LOG FROM", ">LOG TO", ">EQUAL TO", ">NOT COMMITTED FROM",
-                ">EVENTS EQUAL", ">LAST EVENT", ">SNAPSHOTS EQUAL");
+            final Table table = new Table(cells(result, "DIRECTORY", ">LOG FROM", ">LOG TO", ">EQUAL TO",
+                ">NOT COMMITTED FROM", ">EVENTS EQUAL", ">LAST EVENT", ">SNAPSHOTS EQUAL").toArray(String[]::new));
             for (final LogAudit.Node node : result.nodes())
             {
-                table.row(node.dir(), node.logStart(), node.logEnd(), node.logEqualTo(),
+                table.row(cells(result, node.dir(), node.logStart(), node.logEnd(), node.logEqualTo(),
                     node.notCommittedFrom() < 0 ? null : node.notCommittedFrom(), node.eventsCompared(),
-                    node.lastEventSeq(), node.snapshotsChecked());
+                    node.lastEventSeq(), node.snapshotsChecked()).toArray());
             }
             text.append(table).append('\n').append("executed the log of ").append(result.source())
                 .append(" from position ").append(result.from()).append(" to ").append(result.to()).append(": ")
@@ -69,5 +73,16 @@ final class AuditReport
         }
         return text.append(result.isClean() ? "everything is as it should be" :
             result.faults().size() + (1 == result.faults().size() ? " fault" : " faults")).toString();
+    }
+
+    // If the nodes have different histories, or a log is damaged, what only one of them has may have been committed.
+    private static List<Object> cells(final LogAudit.Result result, final Object... all)
+    {
+        final List<Object> cells = new ArrayList<>(Arrays.asList(all));
+        if (!result.isClean())
+        {
+            cells.remove(NOT_COMMITTED_COLUMN);
+        }
+        return cells;
     }
 }
