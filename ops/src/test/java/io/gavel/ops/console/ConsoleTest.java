@@ -6,8 +6,10 @@ import io.gavel.mutation.MutationCheck;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.released.ReleasedList;
 import io.gavel.sandbox.Sandbox;
+import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.trading.RouteTable;
+import io.gavel.trading.TradedVenue;
 import io.gavel.trading.TradedVenue.Trader;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
@@ -22,6 +24,7 @@ import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -290,6 +293,29 @@ class ConsoleTest
         try (AuditTrail trail = new AuditTrail(away.directory.resolve("audit.db")))
         {
             assertEquals(2, trail.find("rita console, 127.0.0.1 log on", 0, 10).size());
+        }
+    }
+
+    @Test
+    void shouldRefuseAPasswordThatWasChangedJustBeforeTheVenueWentAway() throws IOException
+    {
+        final int id = (int)Call.await(
+            rig.venue.operator().addParticipant("otto", PASSWORD.toCharArray(), Role.OPERATOR)).resultId();
+        final Console.Settings before = rig.settings(9);
+        // The sandbox's clock may lag behind this machine's.
+        before.clock = InstantSource.offset(InstantSource.system(), Duration.ofMinutes(-1));
+        try (Console console = new Console(before))
+        {
+            new Visitor(console).logOn("otto");
+        }
+        TradedVenue.done(rig.venue.operator().setPassword(id, "another password".toCharArray()));
+        final Console.Settings away = rig.settings(9);
+        away.logons = () -> new GavelClient.Context().members(away.venue.members());
+        away.logonTimeout = Duration.ofMillis(200);
+
+        try (Console console = new Console(away))
+        {
+            assertEquals(503, new Visitor(console).tryLogOn("otto", PASSWORD).statusCode());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.gavel.ops.console;
 
 import io.gavel.ops.watch.Sample;
+import io.gavel.process.Threads;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +13,9 @@ import java.util.function.ObjLongConsumer;
 /** An {@link AuditAdapter} for each shard that the overview knows. For any thread. */
 final class AuditAdapters
 {
+    private static final System.Logger LOGGER = System.getLogger(AuditAdapters.class.getName());
     private static final Duration DOWN_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration LOGON_PATIENCE = Duration.ofSeconds(5);
 
     private final Console.Settings settings;
     private final OverviewView overview;
@@ -48,6 +51,19 @@ final class AuditAdapters
             }
         }
         return behind;
+    }
+
+    /** Reads the newest changes of access. If no node tells them, staff must still get in to start the nodes. */
+    void readAccess()
+    {
+        try
+        {
+            Threads.await(() -> adapters.get(0).catchUp(LOGON_PATIENCE));
+        }
+        catch (final RuntimeException e)
+        {
+            LOGGER.log(System.Logger.Level.WARNING, "console: cannot read the newest changes of access: " + e);
+        }
     }
 
     private AuditAdapter adapter(final int shardId)

@@ -183,6 +183,7 @@ public final class Console implements Monitored, AutoCloseable
         }
         views.add(new DrillsView(settings));
         final AuditAdapters adapters = new AuditAdapters(settings, overview, audit, sessions::onAccessChanged);
+        sessions.readAccessBy(adapters::readAccess);
         views.add(new AuditView(audit, adapters));
         every(AUDIT_SECONDS, AUDIT_SECONDS, auditing, () -> adapters.catchUp(Duration.ofSeconds(AUDIT_SECONDS)));
     }

@@ -45,7 +45,7 @@ final class FactorLogons
         catch (final ApiException e)
         {
             // Whatever is wrong with the console's own logon, the emergency logon must go on to the venue.
-            return Optional.ofNullable(sessions.known().roleOf(name + KnownPeople.WITH_FACTOR, password))
+            return Optional.ofNullable(sessions.roleWhileAway(name + KnownPeople.WITH_FACTOR, password))
                 .map(role -> new Claim(
                 name, role, enrolments.inUse(name), logon -> logon.hasPassword(password.toCharArray())))
                 .filter(claim -> claim.enrolment != 0);

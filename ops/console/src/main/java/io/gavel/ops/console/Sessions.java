@@ -30,6 +30,7 @@ final class Sessions implements AutoCloseable
     private final ClientLimits tries = new ClientLimits(new HttpSettings.Limits(0, 1, 1, 0, 0));
     // Asking the venue takes a media driver, and seconds where the password is wrong.
     private final Semaphore strangers = new Semaphore(2);
+    private volatile Runnable accessReader = () -> {};
 
     /** A browser that is logged on. Its id is in a cookie, its token in a header of each POST. */
     record Session(String id, String token, Person person, Proof proof, Instant begun, AtomicReference<Instant> used)
@@ -111,7 +112,7 @@ final class Sessions implements AutoCloseable
                 throw new ApiException(503, "VENUE_AWAY", "the venue does not answer, and only it knows whose " +
                     "password is enough: use single sign-on or a second factor, or ./gavel status");
             }
-            if (!hasAnswered && knownRole == null)
+            if (!hasAnswered && (knownRole == null || roleWhileAway(name, password) == null))
             {
                 throw new ApiException(503, "VENUE_AWAY", "the venue does not answer, and this console has not seen " +
                     "this name with this password before: ./gavel status needs no logon");
@@ -136,6 +137,23 @@ final class Sessions implements AutoCloseable
         {
             strangers.release(permits);
         }
+    }
+
+    /** The reader passes the newest changes of access to {@link #onAccessChanged}. */
+    void readAccessBy(final Runnable reader)
+    {
+        accessReader = reader;
+    }
+
+    /** As {@link KnownPeople#roleOf}, but null too if a node that still runs has recorded a change of his access. */
+    Role roleWhileAway(final String name, final String password)
+    {
+        if (known.roleOf(name, password) == null)
+        {
+            return null;
+        }
+        accessReader.run();
+        return known.roleOf(name, password);
     }
 
     static ApiException wrongLogon()
