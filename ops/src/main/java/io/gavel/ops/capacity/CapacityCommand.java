@@ -143,7 +143,7 @@ public final class CapacityCommand extends CommandGroup
             {
                 throw new CommandFailure("the smallest node's heap holds " + text(heapsHoldBytes(status)) +
                     ": first restart the nodes one by one with GAVEL_JAVA_OPTS=" + NodeHeap.flagFor(bytes) +
-                    "; under ./gavel up, set that heap in processes.yaml and restart up");
+                    "; under ./gavel up, set that heap in processes.yaml and run touch data/processes.reload");
             }
         }
 

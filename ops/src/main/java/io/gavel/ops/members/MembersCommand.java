@@ -196,7 +196,14 @@ public final class MembersCommand extends CommandGroup
             }
             requireRunning(seat.members().nodes().subList(0, 1));
             output.progress("moving node 0 to " + first.address());
-            return new MemberChange(nodes, seat).set(new Members(List.of(first)), node -> node.nodeId() == 0 ? 0 : -1);
+            final Duration stop =
+                new MemberChange(nodes, seat).set(new Members(List.of(first)), node -> node.nodeId() == 0 ? 0 : -1);
+            if (hosts != null)
+            {
+                hosts.leaveLoopback(first.host(), seat.members());
+                output.progress("this machine keeps only node 0, and its client gateway now serves the network");
+            }
+            return stop;
         }
 
         private static boolean isOnLoopback(final Members members)

@@ -112,6 +112,27 @@ class VenueHostsTest
     }
 
     @Test
+    void shouldMakeTheFolderOfOneMachineThatOfTheFirstHost() throws Exception
+    {
+        init("--groups=2");
+        final VenueFolder folder = new VenueFolder(dir);
+
+        new VenueHosts(dir).leaveLoopback("a", node(".", 0).members());
+
+        assertEquals(List.of(dir.resolve("node0.properties")), folder.nodeFiles());
+        assertEquals(List.of("client-gateway", "client-gateway1"), folder.processes().stream()
+            .filter(process -> "a".equals(process.option("--host"))).map(FolderProcess::name).toList());
+        assertTrue(new FolderCertificates(dir).servers().get(0).certificate().getSubjectAlternativeNames()
+            .contains(List.of(2, "a")));
+        final VenueFile venue = VenueFile.read(folder.venueFile());
+        assertEquals(
+            List.of("a", "a"), List.of(venue.clientGateway().getHost(), venue.otherGroups().get(0).getHost()));
+        assertTrue(Files.readString(dir.resolve("gateway-groups.txt")).contains("1/2 https://a:"));
+        assertTrue(Files.readString(dir.resolve("notifier.properties")).contains("public.url=https://a:"));
+        assertTrue(Files.exists(folder.reloadRequest()));
+    }
+
+    @Test
     void shouldComputeThePublicKeyOfRfc7748()
     {
         assertEquals(base64("8520f0098930a754748b7ddcb43ef75a0dbf3a0d26381af4eba4a98eaa9b4e6a"),

@@ -1,6 +1,7 @@
 package io.gavel.ops.cli;
 
 import java.io.PrintWriter;
+import java.util.Optional;
 import java.util.ServiceLoader;
 
 /** The whole command line, for the parts that run its commands and that it is made of, such as the supervisor. */
@@ -18,6 +19,9 @@ public interface Commands
 
     /** Runs one command, and ends the process with its exit status. */
     void executeAndExit(String... args);
+
+    /** Says what is wrong with a command's arguments, as far as that shows without running it. */
+    Optional<String> mistakeIn(String... args);
 
     /** Runs one command, and gives its exit status. */
     int execute(Caller caller, PrintWriter out, PrintWriter err, String... args);

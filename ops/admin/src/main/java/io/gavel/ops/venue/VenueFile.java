@@ -65,8 +65,8 @@ public record VenueFile(
     private static final String FORMAT_VERSION = "gavel.format.version";
     private static final String MEMBERS = "gavel.members";
     private static final String GATEWAY = "gavel.gateway.url";
-    private static final String CLIENT_GATEWAY = "gavel.client.gateway.url";
-    private static final String OTHER_GROUPS = "gavel.client.gateway.other.urls";
+    static final String CLIENT_GATEWAY = "gavel.client.gateway.url";
+    static final String OTHER_GROUPS = "gavel.client.gateway.other.urls";
     private static final String FIX_DIRECTORY = "gavel.fix.dir";
     private static final String REPORTS = "gavel.reports";
     private static final String OPERATOR_PASSWORD = "gavel.operator.password";

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** The notifier's settings in a machine's folder, which {@code up} gives to both gateways and to the console. */
@@ -40,6 +41,16 @@ final class FolderNotifier
         Secrets.write(file(folder), "# How the venue notifies people. docs/operating/notifier.md lists all keys.\n" +
             database + "# Where people reach the client gateway. Links in e-mails begin with it.\n" +
             "public.url=" + clientGateway.getScheme() + "://" + clientGateway.getAuthority() + "\n" + MAIL_AND_PUSH);
+    }
+
+    /** Lets links lead to the client gateway's new address, unless the operator has named another than loopback. */
+    static void leaveLoopback(final VenueFolder folder, final String host) throws IOException
+    {
+        if (Files.exists(file(folder)))
+        {
+            final String url = TextFile.properties(file(folder)).getProperty("public.url", "").strip();
+            VenueFolder.rewrite(file(folder), Map.of("public.url", LoopbackExit.withTls(url, host)));
+        }
     }
 
     /** Gives a new machine the file of another, if that has one. */

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -55,11 +56,13 @@ final class FolderVenue implements AutoCloseable
     private final Consumer<String> progress;
     private final VenueChildren children = new VenueChildren();
     private final Map<String, ChildProcess> byName = new ConcurrentHashMap<>();
+    // What each process is started with, by its name. The folder's list may have been edited since.
+    private final Map<String, FolderProcess> entries = new ConcurrentHashMap<>();
     private final List<FolderProcess> services = new CopyOnWriteArrayList<>();
     private final Hosting hosting;
     private final VenueKeeper keeper;
     // Services get their follower key from it; null where the machine has no node.
-    private Path nodeConfig;
+    private volatile Path nodeConfig;
 
     /**
      * How the processes are run.
@@ -95,7 +98,12 @@ final class FolderVenue implements AutoCloseable
         load();
         keeper = new VenueKeeper(children, progress, hosting.isKept);
         keeper.takeRequestsIn(folder.data());
-        keeper.alsoTend(this::followSeats);
+        final ProcessReload reload = new ProcessReload(this, progress);
+        keeper.alsoTend(() ->
+        {
+            followSeats();
+            reload.poll();
+        });
     }
 
     /** Takes in the processes that are new in the folder. Each service gets its arguments for its next start. */
@@ -118,13 +126,78 @@ final class FolderVenue implements AutoCloseable
         }
         for (final FolderProcess service : processes.stream().filter(each -> !each.is(FolderProcess.NODE)).toList())
         {
-            final Path arguments = folder.data().resolve(service.name() + ".arguments");
-            Secrets.write(arguments, String.join("\n", command(service)));
+            Secrets.write(argumentsFile(service), arguments(service));
             if (!byName.containsKey(service.name()))
             {
-                children.addService(child(service, arguments, nodeConfig));
-                services.add(service);
+                addService(service);
             }
+        }
+    }
+
+    private Path argumentsFile(final FolderProcess service)
+    {
+        return folder.data().resolve(service.name() + ".arguments");
+    }
+
+    private String arguments(final FolderProcess service) throws IOException
+    {
+        return String.join("\n", command(service));
+    }
+
+    private void addService(final FolderProcess service) throws IOException
+    {
+        children.addService(child(service, argumentsFile(service)));
+        services.add(service);
+    }
+
+    /** The entries by which the processes are started, by name. */
+    Map<String, FolderProcess> entries()
+    {
+        return new TreeMap<>(entries);
+    }
+
+    /** Whether each process has had its turn to start. */
+    boolean hasStartedAll()
+    {
+        return children.all().stream().allMatch(child -> child.starts() > 0 || keeper.isKeptDown(child));
+    }
+
+    /** Whether the process was set up by this entry, and a service also with the arguments that it would get now. */
+    boolean runsAs(final FolderProcess entry) throws IOException
+    {
+        return entry.equals(entries.get(entry.name())) &&
+            (entry.is(FolderProcess.NODE) || arguments(entry).equals(Files.readString(argumentsFile(entry))));
+    }
+
+    /** For the keeper's thread: takes a process in, and starts it unless it is kept down. */
+    void add(final FolderProcess entry) throws IOException
+    {
+        if (entry.is(FolderProcess.NODE))
+        {
+            addNode(entry);
+        }
+        else
+        {
+            Secrets.write(argumentsFile(entry), arguments(entry));
+            addService(entry);
+        }
+        keeper.start(process(entry));
+    }
+
+    /** For the keeper's thread: ends a process, and no longer looks after it. */
+    void remove(final FolderProcess entry) throws InterruptedException
+    {
+        final ChildProcess child = process(entry);
+        child.terminate();
+        child.awaitEnd();
+        children.remove(child);
+        entries.remove(entry.name());
+        services.remove(entry);
+        if (entry.is(FolderProcess.NODE))
+        {
+            final Path config = folder.path().resolve(entry.option("--config"));
+            seatFiles.remove(config);
+            nodeConfig = seatFiles.keySet().stream().findFirst().orElse(config);
         }
     }
 
@@ -140,7 +213,7 @@ final class FolderVenue implements AutoCloseable
             checkPort(node, NodeContext.load(config).concludeSettings().node());
         }
         nodeConfig = config;
-        children.addNode(child(node, config, null));
+        children.addNode(child(node, config));
     }
 
     /** Brings the folder's files up to date with a change of members that one of its nodes has taken. */
@@ -258,8 +331,7 @@ final class FolderVenue implements AutoCloseable
         }
     }
 
-    private ChildProcess child(
-        final FolderProcess process, final Path config, final Path nodeConfig) throws IOException
+    private ChildProcess child(final FolderProcess process, final Path config) throws IOException
     {
         final NodePlacement placement = hosting.placements.apply(process);
         placement.directory = folder.path();
@@ -273,20 +345,21 @@ final class FolderVenue implements AutoCloseable
             placement.jvmFlag("-D" + GatewayContext.NOTIFIER + "=" + notifier);
         }
         process.javaOptions().forEach(placement::jvmFlag);
-        if (nodeConfig != null)
+        if (nodeConfig != null && !process.is(FolderProcess.NODE))
         {
-            readFollowerKey(nodeConfig, placement);
-            placement.beforeStart.add(() -> readFollowerKey(nodeConfig, placement));
+            readFollowerKey(placement);
+            placement.beforeStart.add(() -> readFollowerKey(placement));
         }
         final ChildProcess child = new ChildProcess(Objects.requireNonNullElse(placement.label, process.name()),
             process.heap(), process.command().get(0), config.toAbsolutePath(), folder.log(process.name()), placement,
             hosting.aotCache);
         byName.put(process.name(), child);
+        entries.put(process.name(), process);
         return child;
     }
 
     // Before each start of a service, because the key can be changed while the venue runs.
-    private void readFollowerKey(final Path nodeConfig, final NodePlacement placement)
+    private void readFollowerKey(final NodePlacement placement)
     {
         try
         {

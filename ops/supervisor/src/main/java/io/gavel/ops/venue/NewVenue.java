@@ -36,7 +36,7 @@ public final class NewVenue
     static final String REPORTS = "data/reporter";
     static final String GATEWAY_DATA = "data/gateway";
     private static final String TLS = "--tls-certificate secrets/tls.pem --tls-key secrets/tls.key";
-    private static final String GROUPS = "gateway-groups.txt";
+    static final String GROUPS = "gateway-groups.txt";
     private static final String GATEWAY_ITEM = "  - {name: %s, role: GATEWAY}\n";
 
     private final Settings settings;

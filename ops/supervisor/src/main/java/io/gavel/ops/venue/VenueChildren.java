@@ -27,6 +27,13 @@ final class VenueChildren
         services.add(process);
     }
 
+    /** For one that has ended. */
+    void remove(final ChildProcess child)
+    {
+        nodes.remove(child);
+        services.remove(child);
+    }
+
     /** Takes a further shard's processes in: they are kept and ended with these. */
     synchronized void addShard(final VenueChildren shard)
     {

@@ -127,6 +127,12 @@ public record VenueFolder(Path path)
         return logs().resolve(process + ".log");
     }
 
+    /** Whoever makes this file has {@code up} read the list of processes again. */
+    Path reloadRequest()
+    {
+        return data().resolve("processes.reload");
+    }
+
     /** Adds an item to the list of processes. */
     void addProcess(final String yaml) throws IOException
     {

@@ -184,6 +184,16 @@ public final class VenueHosts
         return folder.path();
     }
 
+    /** For a venue on one machine, whose node 0 has moved to the host's address and whose others have left. */
+    public void leaveLoopback(final String host, final Members before) throws IOException
+    {
+        final VenueFolder own = new VenueFolder(directory);
+        if (own.exists())
+        {
+            new LoopbackExit(own, host).run(before.nodes().subList(1, before.nodes().size()));
+        }
+    }
+
     /** After the last {@link #add}: lets all hosts know the new ones. */
     public void connect() throws IOException
     {

@@ -38,10 +38,10 @@ public final class VenueKeeper implements AutoCloseable
     {
     };
 
-    /** Keeps a folder's files up to date. */
+    /** Keeps a folder's files and its processes in step. */
     interface Chore
     {
-        void run() throws IOException;
+        void run() throws IOException, InterruptedException;
     }
 
     /** When a process was last seen alive or tried, and how long after that it is started. */
@@ -139,7 +139,7 @@ public final class VenueKeeper implements AutoCloseable
         });
     }
 
-    private void doChore()
+    private void doChore() throws InterruptedException
     {
         try
         {
