@@ -271,7 +271,7 @@ public final class Examples
         drill shard-split --from /opt/gavel-old
         drill simulation --rounds 1000
         bench alerts
-        bench all --page docs/reference/performance.md
+        bench all --page docs/internals/benchmarks.md
         bench all --only engine,cluster --against ../gavel-old
         bench broker
         bench cluster

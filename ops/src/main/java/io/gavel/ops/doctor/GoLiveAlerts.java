@@ -30,7 +30,7 @@ record GoLiveAlerts(URI prometheus, Sample venue, List<HostPlan> hosts)
         "under alerting in prometheus.yml, as in " + FILES + "/prometheus.yml";
     private static final String METRICS_MEND = "On each host, let Prometheus reach the metrics: change 127.0.0.1 to " +
         "the host's own address behind each --metrics-host in processes.yaml, and behind gavel.gateway.metrics.host " +
-        "in gateway.properties. Then restart ./gavel up there, one host at a time.";
+        "in gateway.properties. Then run touch data/processes.reload data/gateway.restart in that host's folder.";
 
     Finding finding() throws InterruptedException
     {

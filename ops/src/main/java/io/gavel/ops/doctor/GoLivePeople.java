@@ -141,7 +141,8 @@ record GoLivePeople(GavelClient client, List<HostPlan> hosts)
     private String consoleOptions()
     {
         return "add --own-password-file secrets/console.password --factor-key-file secrets/factor.key to the " +
-            "console's command in processes.yaml on " + consoleHost() + ", and restart ./gavel up there";
+            "console's command in processes.yaml on " + consoleHost() +
+            ", and run touch data/processes.reload in that host's folder";
     }
 
     private String consoleHost()

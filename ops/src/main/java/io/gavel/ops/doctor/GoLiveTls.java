@@ -49,8 +49,8 @@ record GoLiveTls(List<HostPlan> hosts, Path certificates)
         {
             return new Finding(CHECK, Finding.Level.PROBLEM, "these also serve without it: " + String.join(", ", plain),
                 "In processes.yaml on each of those hosts, take --plain-too out of the command. If the command has " +
-                "no certificate, add --tls-certificate secrets/tls.pem --tls-key secrets/tls.key. Then restart " +
-                "./gavel up there, one host at a time.");
+                "no certificate, add --tls-certificate secrets/tls.pem --tls-key secrets/tls.key. Then run " +
+                "touch data/processes.reload in that host's folder, one host at a time.");
         }
         if (!unseen.isEmpty())
         {

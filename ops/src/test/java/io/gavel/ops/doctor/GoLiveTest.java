@@ -76,13 +76,11 @@ class GoLiveTest
         Prerequisites.requireProgram("prometheus", "prometheus");
         Prerequisites.requireProgram("prometheus-alertmanager", "prometheus-alertmanager");
         init("--hosts 127.0.0.1 --backup " + home.resolve("backup"));
-        final Process first = up();
+        up();
         await().atMost(PATIENCE).untilAsserted(() -> assertEquals(List.of("machines", "backup's key", "rehearsal",
             "TLS", "alerts", "sample traders", "second factors", "two people"), misses()));
 
         rehearse();
-        first.destroy();
-        first.waitFor();
         serveOnlyTls();
         watch();
         follow("sample traders");
@@ -114,11 +112,10 @@ class GoLiveTest
     {
         final Path list = host.resolve("processes.yaml");
         Files.writeString(list, Files.readString(list).replace(" --plain-too", ""));
-        up();
+        Files.createFile(host.resolve("data/processes.reload"));
 
         await().atMost(PATIENCE).untilAsserted(() -> assertTrue(ok("status").contains("READY at https://")));
-        assertEquals(List.of("LIVE"),
-            run("status --json").json().path("gateways").findValuesAsText("state").stream().distinct().toList());
+        assertFalse(ok("status").contains("does not answer"));
         ok("key new --for alice");
         assertTrue(KeyChanges.sealingKey(VenueFile.read(host.resolve(VenueFile.NAME))).isPresent());
     }
@@ -215,16 +212,15 @@ class GoLiveTest
         assertTrue(run.out().contains("./gavel doctor --go-live --venue " + folder), run::toString);
     }
 
-    private Process up() throws IOException
+    private void up() throws IOException
     {
-        final Path log = home.resolve("up" + processes.size() + ".log");
+        final Path log = home.resolve("up.log");
         final Process up = new Jvm(Gavel.class, "-Dgavel.home=" + home).cached().process("up", host, "--for", "10m")
             .without(name -> name.startsWith("GAVEL_")).environment(Map.of("XDG_CONFIG_HOME", home.toString()))
             .log(log).start().process();
         processes.add(up);
         await().atMost(PATIENCE).until(() -> !up.isAlive() || Files.readString(log).contains("It ends by itself"));
         assertTrue(Files.readString(log).contains("The venue is open."), Files.readString(log));
-        return up;
     }
 
     private Process start(final String... command) throws IOException

@@ -149,8 +149,8 @@ public final class InitCommand extends GavelCommand
             directory + " has a backup from its next start on. With several hosts, first copy " +
             VenueFolder.PROCESSES + ", " + BackupSetup.PUBLIC_KEY + " and " + BackupSetup.OPERATORS_FOLDER +
             " from each host's folder here to that host. If you have edited a host's own " +
-            VenueFolder.PROCESSES + ", add only the last item of the new one to it. Then restart ./gavel up, one " +
-            "host at a time.\n" + keyAdvice().strip());
+            VenueFolder.PROCESSES + ", add only the last item of the new one to it. To start the backup now, run " +
+            "touch data/processes.reload in each folder that up runs.\n" + keyAdvice().strip());
         return 0;
     }
 

@@ -263,8 +263,10 @@ public final class UpCommand extends GavelCommand
             text.append("It has no reports: docs/operating/upgrade.md says how to add the reporter.\n");
         }
         final String aim = isDefault ? "" : " --venue " + directory;
-        output.print(document, text + "Try, in another terminal:\n  ./gavel status" + aim +
-            "\n  ./gavel instrument list" + aim + "\n" +
+        // A host's folder has no password of a person, which most commands need.
+        final boolean hasPasswords = !venue.file().passwords().isEmpty();
+        output.print(document, text + "Try, in another terminal:\n  ./gavel status" + aim + "\n" +
+            (hasPasswords ? "  ./gavel instrument list" + aim + "\n" : "") +
             (venue.file().reports() == null ? "" : "  ./gavel report statement" + aim + "\n") +
             lastLine());
     }
