@@ -1,4 +1,5 @@
-# Deprecated: the chart in ops/deploy/helm runs the whole venue. docs/operating/kubernetes.md has the steps for both.
+# Deprecated: the chart in ops/deploy/helm runs the whole venue.
+# A venue that still runs from this file: see docs/operating/upgrade.md#kubernetes-without-helm.
 # Three nodes, each on a machine of its own.
 apiVersion: v1
 kind: ConfigMap
