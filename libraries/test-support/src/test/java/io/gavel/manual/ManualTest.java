@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The manual's links lead somewhere, and each page stays short. */
+/** The manual's links lead somewhere, each page stays short, and the pages for users describe today's product. */
 class ManualTest
 {
     private static final int PAGE_WORDS_MAX = 2_500;
@@ -31,6 +31,11 @@ class ManualTest
         Path.of("docs/internals/testing.md"));
     private static final List<String> MAY_EXPLAIN_SHARDS =
         List.of("docs/shards", "docs/reference", "docs/internals", "docs/concepts/glossary.md");
+    private static final List<String> FOR_USERS = List.of("README.md", "SECURITY.md", "docs");
+    private static final List<String> MAY_NAME_OLD_RELEASES = List.of(
+        "docs/operating/behaviours.md", "docs/operating/upgrade.md", "docs/reference/formats.md", "docs/internals");
+    // It had no number, and so has no section in the changelog.
+    private static final String FIRST_RELEASE = "b0dbf227";
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     // Built, downloaded or released: not ours to mend.
     private static final Set<String> SKIPPED = Set.of("target", "node_modules", "vendor", "frozen");
@@ -40,6 +45,11 @@ class ManualTest
     private static final Pattern LINK = Pattern.compile("(?m)(?:]\\(|^\\[[^]\n]+]: +)([^)\\s]+)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
     private static final Pattern NAMED_PAGE = Pattern.compile("\\b(docs/[\\w/-]+\\.md(?:#[\\w-]+)?)");
+    private static final Pattern RELEASE_HEADING = Pattern.compile("(?m)^## (\\d.*)");
+    private static final Pattern NUMBER_OR_COMMIT = Pattern.compile("(\\d+\\.\\d+\\.\\d+|\\p{XDigit}{8})");
+    // The word may be the text of a link.
+    private static final Pattern NUMBERED_BEHAVIOUR =
+        Pattern.compile("(?i)\\b((?:behaviours?(?:]\\([^)]*\\))?(?:\\s+versions?)?|activate)\\s+\\d+)");
     private static final List<Path> FILES = new ArrayList<>();
 
     @BeforeAll
@@ -124,6 +134,39 @@ class ManualTest
             }
         }
         assertEquals("", String.join("\n", mentions), "lines that belong in docs/shards");
+    }
+
+    @Test
+    void shouldNameOldReleasesAndBehavioursOnlyOnThePagesAboutUpgrading() throws IOException
+    {
+        final Pattern oldRelease = oldReleases();
+        final List<String> mentions = new ArrayList<>();
+        for (final Path page : pages())
+        {
+            final Path name = ROOT.relativize(page);
+            final boolean isForUsers = FOR_USERS.stream().anyMatch(name::startsWith);
+            if (isForUsers && MAY_NAME_OLD_RELEASES.stream().noneMatch(name::startsWith))
+            {
+                final String text = Files.readString(page);
+                found(NUMBERED_BEHAVIOUR, text).forEach(mention -> mentions.add(name + ": " + mention));
+                found(oldRelease, text).forEach(mention -> mentions.add(name + ": " + mention));
+            }
+        }
+        assertEquals("", String.join("\n", mentions), "history that belongs in " + MAY_NAME_OLD_RELEASES);
+    }
+
+    /** Finds the number or commit of any release but this build's, which is the changelog's first. */
+    private static Pattern oldReleases() throws IOException
+    {
+        final List<String> headings = found(RELEASE_HEADING, Files.readString(ROOT.resolve("CHANGELOG.md")));
+        assertTrue(headings.size() > 1, "expected old releases in the changelog, actual=" + headings);
+        final List<String> names = new ArrayList<>(List.of(FIRST_RELEASE));
+        for (final String heading : headings.subList(1, headings.size()))
+        {
+            found(NUMBER_OR_COMMIT, heading).forEach(name -> names.add(Pattern.quote(name)));
+        }
+        // A part of an address such as 10.0.1.0 or 0.1.0.7 is no release.
+        return Pattern.compile("(?<![\\d.])(" + String.join("|", names) + ")(?!\\.\\d)");
     }
 
     private static boolean exists(final Path base, final String link) throws IOException
