@@ -42,7 +42,8 @@ record GoLivePeople(GavelClient client, List<HostPlan> hosts)
     {
         if (client.behaviourVersion() < Feature.TWO_PERSON_CONTROL.behaviour())
         {
-            return unseen("the venue's rules are too old", "./gavel activate " + Feature.TWO_PERSON_CONTROL.behaviour());
+            return unseen(
+                "the venue's rules are too old", "./gavel activate " + Feature.TWO_PERSON_CONTROL.behaviour());
         }
         final Staff staff = VenueOptions.await(client.operator().staff().list());
         final List<StaffLogon> logons = staff.logons().stream().filter(logon -> !logon.isDisabled()).toList();
@@ -130,8 +131,8 @@ record GoLivePeople(GavelClient client, List<HostPlan> hosts)
         return List.of(
             "In the folder on " + consoleHost() + ", make two secrets: (umask 077; " +
             "openssl rand -hex 16 >secrets/console.password; openssl rand -hex 32 >secrets/factor.key)",
-            "With a copy of the first, which you delete afterwards: ./gavel participant add console --role MARKET_DATA_READER " +
-            "--new-password-file console.password",
+            "With a copy of the first, which you delete afterwards: ./gavel participant add console " +
+            "--role MARKET_DATA_READER --new-password-file console.password",
             "./gavel staff logon console CONSOLE" + WHY,
             "Then " + consoleOptions() + ". Only this console will let people in with their factors. While its host " +
             "is down, use the emergency logon at another console, or give all consoles one database as " +
