@@ -29,7 +29,9 @@ class RunbooksTest
     // It breaks nothing, so CapacityOnNodesTest runs its commands in place of a drill.
     private static final String RUN_BY_A_TEST = "A bound is near";
     private static final Path CONSOLE = Path.of("../ops/console/src/main/java/io/gavel/ops/console");
-    private static final List<String> PARTS = List.of("Seen", "safe", "type", "over");
+    // The label of each part: a phrase, or the single word that the runbooks for shards use.
+    private static final List<String> PARTS =
+        List.of("What you see|Seen", "What is safe|Safe", "What to do|Type", "It is over when|Over");
 
     @Test
     void shouldHaveARunbookForEachDrillAndADrillForEachRunbook() throws IOException
@@ -54,10 +56,10 @@ class RunbooksTest
     {
         for (final List<String> runbook : runbooks())
         {
-            final String text = String.join(" ", runbook).toLowerCase(java.util.Locale.ROOT);
+            final String text = String.join("\n", runbook);
             for (final String part : PARTS)
             {
-                assertTrue(text.matches(".*- [a-z, ]*" + part.toLowerCase(java.util.Locale.ROOT) + "[a-z, ]*:.*"),
+                assertFalse(found("(?m)^- (" + part + "): ", text).isEmpty(),
                     "'" + part + "' is missing in the runbook " + runbook.get(0));
             }
         }
@@ -76,7 +78,8 @@ class RunbooksTest
         }
         for (final List<String> runbook : runbooks())
         {
-            final String way = String.join(" ", found("(?m)^- Console: (.*(\n  .*)*)", String.join("\n", runbook)));
+            final String way = String.join(" ",
+                found("(?m)^- (?:In the console|Console): (.*(\n  .*)*)", String.join("\n", runbook)));
             final List<String> labels = found("\\*\\*(.+?)\\*\\*", way);
             assertFalse(labels.isEmpty(), "the console's way is missing in the runbook " + runbook.get(0));
             labels.forEach(label -> assertTrue(console.indexOf('"' + label + '"') >= 0,
