@@ -29,9 +29,7 @@ class RunbooksTest
     // It breaks nothing, so CapacityOnNodesTest runs its commands in place of a drill.
     private static final String RUN_BY_A_TEST = "A bound is near";
     private static final Path CONSOLE = Path.of("../ops/console/src/main/java/io/gavel/ops/console");
-    // The label of each part: a phrase, or the single word that the runbooks for shards use.
-    private static final List<String> PARTS =
-        List.of("What you see|Seen", "What is safe|Safe", "What to do|Type", "It is over when|Over");
+    private static final List<String> PARTS = List.of("What you see", "What is safe", "What to do", "It is over when");
 
     @Test
     void shouldHaveARunbookForEachDrillAndADrillForEachRunbook() throws IOException
@@ -79,7 +77,7 @@ class RunbooksTest
         for (final List<String> runbook : runbooks())
         {
             final String way = String.join(" ",
-                found("(?m)^- (?:In the console|Console): (.*(\n  .*)*)", String.join("\n", runbook)));
+                found("(?m)^- In the console: (.*(\n  .*)*)", String.join("\n", runbook)));
             final List<String> labels = found("\\*\\*(.+?)\\*\\*", way);
             assertFalse(labels.isEmpty(), "the console's way is missing in the runbook " + runbook.get(0));
             labels.forEach(label -> assertTrue(console.indexOf('"' + label + '"') >= 0,
