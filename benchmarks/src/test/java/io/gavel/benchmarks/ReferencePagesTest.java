@@ -48,8 +48,11 @@ class ReferencePagesTest
         page.append("""
             # Commands
 
-            This page has what `./gavel COMMAND --help` prints. Every command also takes `--json`.
-            [The command line](../operating/command-line.md) says how a command finds its venue.
+            This page lists Gavel's commands and their options, as `./gavel COMMAND --help` prints them. Every command
+            also takes `--json`, which makes it print JSON. A *venue* is one exchange that runs on Gavel, and its
+            *nodes* are the processes that each keep a copy of its state and match its orders. The
+            [glossary](../concepts/glossary.md) explains Gavel's other words.
+            [The command line](../operating/command-line.md) says how a command finds the venue that it acts on.
             """);
         table("command", "what it does");
         gavel.getSubcommands().forEach((name, command) ->
@@ -69,12 +72,15 @@ class ReferencePagesTest
         page.append("""
             # Configuration
 
-            A node and a market data gateway each read a properties file. Each key is also a system property, which wins
-            over the file: `GAVEL_JAVA_OPTS=-Dgavel.node.id=1`. The other processes take [options](commands.md).
+            A node and a market data gateway each read their settings from a Java properties file, whose keys this page
+            lists. You can also set any key as a Java system property, which overrides
+            the file: for example, `GAVEL_JAVA_OPTS=-Dgavel.node.id=1`. For the settings of Gavel's other processes, see
+            their [command-line options](commands.md).
 
             ## Keys of a node
 
-            The last two columns are the defaults of the two profiles.
+            The key `gavel.profile` chooses between two sets of default values, `small` and `production`. The last two
+            columns of the table show each key's default in those two sets.
             """);
         table("key", "meaning", "form", "small", "production");
         for (final NodeSetting setting : NodeSetting.values())

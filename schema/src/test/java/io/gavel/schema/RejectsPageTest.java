@@ -24,7 +24,8 @@ class RejectsPageTest
         # Reject reasons
 
         When the venue rejects a command, such as an order, its answer has one of the following reasons.
-        If several apply, it has that of [the first check that fails](../concepts/commands.md#the-order-of-the-checks).
+        If several reasons apply, the answer has only the reason of
+        [the first check that fails](../concepts/commands.md#the-order-of-the-checks).
         The codes and texts are those of [the schema](../../schema/src/main/resources/io/gavel/schema/types.xml).
         The [glossary](../concepts/glossary.md) explains Gavel's own words, and [Units and bounds](limits.md) its units.
 

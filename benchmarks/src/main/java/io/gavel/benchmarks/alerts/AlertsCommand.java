@@ -29,7 +29,9 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
 /** Measures what alerts cost, and how late users are told. */
-@Command(name = "alerts", description = "Alerts of many users: their memory, and the time from a trade to the client.")
+@Command(name = "alerts",
+    description = "Measure how much memory the price alerts of many users take, and how soon after a trade an alert " +
+        "reaches its user.")
 public final class AlertsCommand extends Benchmark
 {
     static final Duration PATIENCE = Duration.ofMinutes(30);

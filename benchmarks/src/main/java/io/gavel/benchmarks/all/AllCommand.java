@@ -23,7 +23,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs the main benchmarks, each in a JVM of its own, and writes their figures as one table. */
-@Command(name = "all", description = "The main benchmarks as one table and a plot, also beside another build.")
+@Command(name = "all",
+    description = "Run the main benchmarks, and write their results as one table and a plot. With --against, " +
+        "compare them with another build of Gavel.")
 public final class AllCommand extends Benchmark
 {
     private static final String BEGIN = "<!-- bench all -->";

@@ -41,7 +41,9 @@ import java.util.stream.IntStream;
 import static io.gavel.ops.cli.VenueOptions.done;
 
 /** Measures how many orders the retail broker takes over REST, sends to the venue, and books as filled. */
-@Command(name = "broker", description = "Customers' orders through the retail broker, until their fills are booked.")
+@Command(name = "broker",
+    description = "Measure how many customers' orders the retail broker can accept, send to the venue and book as " +
+        "filled.")
 public final class BrokerCommand extends Benchmark
 {
     private static final Duration PATIENCE = Duration.ofMinutes(3);

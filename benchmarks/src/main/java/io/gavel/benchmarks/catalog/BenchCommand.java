@@ -30,7 +30,8 @@ import io.gavel.ops.cli.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** Holds the benchmarks. */
-@Command(name = "bench", description = "Measure the exchange, with its answers checked.",
+@Command(name = "bench",
+    description = "Run a benchmark, which measures the exchange and checks that its answers are right.",
     subcommands = {AlertsCommand.class, AllCommand.class, BrokerCommand.class, ClusterCommand.class,
         CustomersCommand.class, DayCommand.class,
         DurabilityCommand.class, EngineCommand.class, FeedsCommand.class,

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /** Measures the exchange on three nodes beside an echo on the same cluster. */
 @Command(name = "cluster",
-    description = "Latency at fixed rates and maximum throughput of three nodes, beside an echo on the same cluster.")
+    description = "Measure the latency and the highest throughput of three nodes. For comparison, the same nodes " +
+        "also run a service that only sends each message back.")
 public final class ClusterCommand extends Benchmark
 {
     private static final List<Integer> RATES = List.of(1_000, 43_000, 215_000);

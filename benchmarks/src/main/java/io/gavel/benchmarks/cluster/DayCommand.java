@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Measures whether a whole day of orders leaves a venue as small and as fast as it was in the morning. */
-@Command(name = "day", description = "A whole trading day: whether heap, disk and rate level off, beside the plan.")
+@Command(name = "day",
+    description = "Send a whole trading day's orders, to see whether memory, disk use and throughput level off, and " +
+        "compare them with the estimates of ./gavel plan.")
 public final class DayCommand extends Benchmark
 {
     private static final long COMMANDS_MIN = 20_000;

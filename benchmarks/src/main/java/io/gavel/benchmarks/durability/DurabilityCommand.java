@@ -25,7 +25,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Measures what it costs to force everything to the disk before it is answered. */
-@Command(name = "durability", description = "Orders per second and latency with gavel.durability page-cache and sync.")
+@Command(name = "durability",
+    description = "Measure throughput and latency with and without waiting for the disk before each answer " +
+        "(gavel.durability set to sync and to page-cache).")
 public final class DurabilityCommand extends Benchmark
 {
     private static final int SECONDS_MAX = 3_600;

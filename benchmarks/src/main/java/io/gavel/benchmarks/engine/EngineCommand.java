@@ -17,7 +17,9 @@ import java.util.stream.Collectors;
 import static io.gavel.benchmarks.engine.EngineRounds.counter;
 
 /** Measures the engine alone beside exchange-core and parity-match. */
-@Command(name = "engine", description = "The engine alone beside exchange-core and parity-match, on the same flows.")
+@Command(name = "engine",
+    description = "Measure the matching engine alone, and compare it with the open-source engines exchange-core and " +
+        "parity-match on the same orders.")
 public final class EngineCommand extends Benchmark
 {
     static final int COMMANDS_MIN = 1_000;

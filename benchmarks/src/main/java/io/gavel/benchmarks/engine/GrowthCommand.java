@@ -15,7 +15,8 @@ import picocli.CommandLine.Option;
 
 /** Measures what a command costs in venues of different sizes. */
 @Command(name = "growth",
-    description = "How the cost of a command grows with open orders, symbols, accounts and sessions: the engine alone.")
+    description = "Measure how the matching engine's time for one command grows with the number of open orders, " +
+        "symbols, accounts and sessions.")
 public final class GrowthCommand extends Benchmark
 {
     private static final int WARM_UP_ROUNDS = 1;

@@ -15,7 +15,8 @@ import java.util.Map;
 
 /** Measures what waiting stops add to a trade that triggers none of them. */
 @Command(name = "stops",
-    description = "What a trade that triggers nothing costs beside many brackets or trailing stops: the engine alone.")
+    description = "Measure how much many waiting bracket orders or trailing stops slow the matching engine down on " +
+        "a trade that triggers none of them.")
 public final class StopsCommand extends Benchmark
 {
     private static final int FEW = 100;

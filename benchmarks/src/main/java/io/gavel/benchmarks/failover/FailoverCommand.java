@@ -16,7 +16,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Measures what clients and readers of market data see of a leader that is killed. */
-@Command(name = "failover", description = "Kill the leader under load, again and again: time to the next answer.")
+@Command(name = "failover",
+    description = "Kill the leading node repeatedly under load, and measure how long clients wait until the venue " +
+        "answers again.")
 public final class FailoverCommand extends Benchmark
 {
     private static final int ROUNDS_MAX = 1_000;

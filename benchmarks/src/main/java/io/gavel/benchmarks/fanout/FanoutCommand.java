@@ -22,7 +22,9 @@ import java.util.List;
 import java.util.Locale;
 
 /** Measures how many clients the gateway's stream reaches, and how late. */
-@Command(name = "fanout", description = "The gateway's stream to many clients, beside a bare broadcast.")
+@Command(name = "fanout",
+    description = "Measure how fast the gateway streams market data to many clients, compared with a server that " +
+        "only broadcasts as many bytes.")
 public final class FanoutCommand extends Benchmark
 {
     private static final int CLIENTS_MAX = 15_000;

@@ -35,7 +35,9 @@ import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
 /** Measures how late the updates of another venue reach a client of the gateway. */
-@Command(name = "feeds", description = "Another venue's updates through a gateway to a WebSocket client.")
+@Command(name = "feeds",
+    description = "Measure how long another exchange's market data takes to pass through the gateway to a WebSocket " +
+        "client.")
 public final class FeedsCommand extends Benchmark
 {
     private static final int SYMBOLS_MAX = 10_000;

@@ -36,7 +36,9 @@ import java.util.stream.IntStream;
 import static io.gavel.ops.cli.VenueOptions.done;
 
 /** Measures what the venue behind a FIX session costs. */
-@Command(name = "fix", description = "Orders over FIX, beside a bare acceptor of the same engine.")
+@Command(name = "fix",
+    description = "Measure how fast the venue answers orders over FIX, compared with a FIX server that uses the " +
+        "same library but has no exchange behind it.")
 public final class FixCommand extends Benchmark
 {
     private static final String HEAP = "2g";

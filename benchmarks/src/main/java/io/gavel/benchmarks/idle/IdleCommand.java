@@ -24,7 +24,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /** Measures three nodes and a market data gateway that have next to nothing to do. */
-@Command(name = "idle", description = "What a venue takes while nobody trades, and how soon it answers the next order.")
+@Command(name = "idle",
+    description = "Measure how much processor time a venue uses while nobody trades, and how soon it answers the " +
+        "next order.")
 public final class IdleCommand extends Benchmark
 {
     @Option(names = "--seconds", defaultValue = "60", paramLabel = "COUNT",

@@ -26,7 +26,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Measures the round trip of one order at a time to one node, over shared memory and over UDP. */
-@Command(name = "ipc", description = "An order's round trip to one node, over shared memory and over UDP.")
+@Command(name = "ipc",
+    description = "Measure how long one node takes to answer an order, over shared memory and over UDP.")
 public final class IpcCommand extends Benchmark
 {
     private static final String IPC = "ipc";

@@ -17,7 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Measures how many messages a second get from events into a receiver's books. */
-@Command(name = "itch", description = "Events through the ITCH feed into a receiver's books, beside nassau.")
+@Command(name = "itch",
+    description = "Measure how many messages a second the ITCH market data feed delivers into a receiver's order " +
+        "books, compared with the open-source library Nassau.")
 public final class ItchCommand extends Benchmark
 {
     private static final String GAVEL = "gavel";

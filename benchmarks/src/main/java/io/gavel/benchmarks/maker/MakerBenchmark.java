@@ -27,7 +27,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Times the maker and a bare loop in turns, on a sandbox's real feed over loopback UDP. */
-@Command(name = "maker", description = "The market maker from a packet to an order, beside a bare loop.")
+@Command(name = "maker",
+    description = "Measure how soon the market maker sends an order after market data arrives, compared with a " +
+        "minimal program that has no strategy.")
 public final class MakerBenchmark extends Benchmark
 {
     static final String SYMBOL = "AAPL";

@@ -27,7 +27,9 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /** Measures one venue in short turns with and without an open console and scrapes. */
-@Command(name = "observed", description = "What an open console and scrapes of the metrics cost a venue that trades.")
+@Command(name = "observed",
+    description = "Measure how much a trading venue slows down while staff have its web console open and its " +
+        "metrics are being collected.")
 public final class ObservedCommand extends Benchmark
 {
     // As often as the overview refreshes itself, and short enough for the paused console to keep its session.

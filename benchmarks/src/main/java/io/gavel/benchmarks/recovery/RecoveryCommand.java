@@ -16,7 +16,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Measures snapshots, restarts and replays of a venue with many open orders. */
-@Command(name = "recovery", description = "Snapshots, restarts and log replay with many open orders.")
+@Command(name = "recovery",
+    description = "Measure how long a venue with many open orders takes to save its state, to restart and to replay " +
+        "its log.")
 public final class RecoveryCommand extends Benchmark
 {
     private static final int ORDERS_MAX = OpenOrderFlow.PARTICIPANTS * 262_144;

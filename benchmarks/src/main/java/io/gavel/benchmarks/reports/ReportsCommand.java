@@ -18,7 +18,9 @@ import java.util.Map;
 import static io.gavel.benchmarks.Environment.usedHeapBytes;
 
 /** Measures whether what comes after the trade keeps up with a venue, and stays small and quick as its data grows. */
-@Command(name = "reports", description = "The reporter and the export to Kafka, fed from a recording.")
+@Command(name = "reports",
+    description = "Measure how fast the reporter, which makes account statements, and the export to Kafka process " +
+        "recorded events.")
 public final class ReportsCommand extends Benchmark
 {
     private static final long COUNT_MIN = 2_000;

@@ -39,7 +39,9 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Measures how many orders the client gateway takes, while it records them and tells their owners. */
-@Command(name = "rest", description = "Orders over REST with private streams open, beside an HTTP echo.")
+@Command(name = "rest",
+    description = "Measure how fast the venue answers orders over REST while it streams updates to their owners, " +
+        "compared with an HTTP server that only sends each request back.")
 public final class RestCommand extends Benchmark
 {
     private static final String HEAP = "2g";

@@ -24,7 +24,9 @@ import java.util.concurrent.locks.LockSupport;
 import static io.gavel.benchmarks.Rounds.median;
 
 /** Kills a gateway of a venue that has recorded many events, and holds it against one that lives on. */
-@Command(name = "gateway-restart", description = "Kill a gateway of a venue with a long history: time until it lives.")
+@Command(name = "gateway-restart",
+    description = "Kill a market data gateway of a venue with a long history, and measure how long it takes to " +
+        "serve current data again.")
 public final class GatewayRestartCommand extends Benchmark
 {
     private static final long EVENTS_MAX = 1_000_000_000;

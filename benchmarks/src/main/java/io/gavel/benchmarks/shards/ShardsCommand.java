@@ -22,8 +22,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /** Measures what shards cost each process, and estimates from that what they would gain on machines of their own. */
-@Command(name = "shards", description =
-    "Processor time of each process with 1, 2 and 4 shards, and what funding costs.")
+@Command(name = "shards",
+    description = "Measure each process's processor time in venues of 1, 2 and 4 clusters (shards), and the cost of " +
+        "moving an order's funds between them.")
 public final class ShardsCommand extends Benchmark
     {
     private static final int SHARDS_MAX = 8;

@@ -23,7 +23,8 @@ import java.util.List;
 import java.util.Locale;
 
 /** Measures whether work for one customer costs the same among many as among few. */
-@Command(name = "customers", description = "What one customer costs the whole venue, among few and among many.")
+@Command(name = "customers",
+    description = "Measure whether the venue's work for one customer gets slower as the number of customers grows.")
 public final class CustomersCommand extends Benchmark
 {
     private static final int CUSTOMERS_MIN = 100;

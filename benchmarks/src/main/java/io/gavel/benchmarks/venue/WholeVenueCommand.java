@@ -21,7 +21,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Measures whether a venue with all its services carries a day's average, and recovers from a peak. */
-@Command(name = "venue", description = "A day's load on the whole venue: three nodes, both gateways and the reporter.")
+@Command(name = "venue",
+    description = "Measure whether a whole venue (three nodes, both gateways and the reporter) keeps up with a " +
+        "day's average load, and recovers from a peak.")
 public final class WholeVenueCommand extends Benchmark
 {
     private static final int SDK_CONNECTIONS = 10;

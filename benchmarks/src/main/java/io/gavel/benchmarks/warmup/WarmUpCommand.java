@@ -23,7 +23,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Measures the first commands after a start, with and without what makes them fast. */
-@Command(name = "warmup", description = "The first commands after a start, with and without the nodes' warm-up.")
+@Command(name = "warmup",
+    description = "Measure how fast nodes answer their first commands after a start, with and without warming up " +
+        "their code beforehand.")
 public final class WarmUpCommand extends Benchmark
 {
     private static final int ROUNDS_MAX = 1_000;

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 /** Runs drills, each on real processes that are started for it. */
 @Command(
     name = "drill",
-    description = "Kill, pause and cut off parts of a venue under load, and prove that nothing was lost.",
+    description = "Make parts of a throwaway venue fail under load, and check that nothing was lost.",
     subcommands = SimulationCommand.class,
     footer = {
         "",

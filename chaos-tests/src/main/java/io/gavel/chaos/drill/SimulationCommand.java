@@ -21,7 +21,7 @@ import java.util.function.LongPredicate;
 /** Runs the simulation by hand: many seeds, or one with a trace. */
 @Command(
     name = "simulation",
-    description = "Run replicas, their log and the SDK's clients in virtual time, with every fault that a seed says.",
+    description = "Simulate nodes and their clients in virtual time, with random faults that a seed makes repeatable.",
     footer = {
         "",
         "No venue is started: time is virtual, and one seed decides everything. A failure prints the seed, the first",

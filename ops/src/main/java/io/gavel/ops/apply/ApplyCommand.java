@@ -30,12 +30,10 @@ import java.util.stream.Stream;
 /** Makes a venue match a file. */
 @Command(
     name = "apply",
-    description = "Make the venue's reference data match a YAML file, or one list in CSV.",
-    footer = {
-        "",
-        "It checks the whole file and shows its plan before it changes anything. What the file does not say stays as",
-        "it is. docs/operating/market-file.md has the keys."
-    })
+    description = "Set up the venue's instruments, accounts, fees and so on from a YAML or CSV file.",
+    footer = {"",
+        "The command checks the whole file, and shows what it will change before it changes anything. Settings that",
+        "the file does not mention stay as they are. docs/operating/market-file.md describes the file."})
 public final class ApplyCommand extends VenueCommand
 {
     private static final int SHOWN_MAX = 20;

@@ -14,7 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Prints a venue's reference data. */
-@Command(name = "export", description = "Print the venue's reference data as a file for apply.")
+@Command(name = "export",
+    description = "Print the venue's instruments, accounts, fees and so on as a file for ./gavel apply.")
 public final class ExportCommand extends VenueCommand
 {
     @Mixin

@@ -41,12 +41,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Follows a venue in the foreground, until it is asked to end. */
-@Command(name = "backup", description = "Copy a venue's log, snapshots and events, and follow them.",
-    footer = {
-        "",
-        "Ended, or killed, and called again with the same directory, it goes on where it was. Standard output has a",
-        "line each second, with --json a JSON document each; DIR/backup.json always has the newest.",
-        "Of a venue with shards it copies each further one into DIR/shardID, and adds the ID to --port." })
+@Command(name = "backup",
+    description = "Back up a venue's log, snapshots and events, and keep copying new ones as it runs.",
+    footer = {"",
+        "If you stop the backup and start it again with the same directory, it continues where it stopped. It prints",
+        "its progress once a second, as a line or with --json as a JSON document. DIR/backup.json always has the",
+        "newest progress. If the venue has several clusters (shards), each further shard is copied into DIR/shardID,",
+        "using --port plus the shard's ID."})
 public final class BackupCommand extends ServerCommand
 {
     /** The file in the directory of each copy that has its newest report. */

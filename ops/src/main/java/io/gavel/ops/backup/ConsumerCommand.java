@@ -21,7 +21,7 @@ import java.io.IOException;
 
 /** Shows and drops the names for which the nodes keep log and events. */
 @Command(name = "consumer",
-    description = "List or forget the consumers: the readers for which the nodes keep old events.",
+    description = "List or remove the consumers: backups and services for which the nodes keep old events.",
     subcommands = {ConsumerCommand.ListCommand.class, ConsumerCommand.ForgetCommand.class})
 public final class ConsumerCommand extends CommandGroup
 {
@@ -36,7 +36,9 @@ public final class ConsumerCommand extends CommandGroup
         return status;
     }
 
-    @Command(name = "list", description = "Show each consumer, how far it is behind, and what it holds back.")
+    @Command(name = "list",
+        description = "List the backups and services for which the nodes keep old events, how far behind each is, " +
+            "and how much is kept for it.")
     static final class ListCommand extends VenueCommand
     {
         @Mixin
@@ -53,8 +55,12 @@ public final class ConsumerCommand extends CommandGroup
         }
     }
 
-    @Command(name = "forget", description = "Let the nodes delete what a consumer has not stored.",
-        footer = {"", "A consumer that still runs is back within seconds. A node that is down learns from its peers."})
+    @Command(name = "forget",
+        description = "Stop keeping old data for a backup or a service, so that the nodes may delete what it has " +
+            "not yet read.",
+        footer = {"",
+            "If the backup or service is still running, it registers again within seconds. A node that is down now",
+            "learns of the change from the other nodes."})
     static final class ForgetCommand extends VenueCommand
     {
         @Mixin

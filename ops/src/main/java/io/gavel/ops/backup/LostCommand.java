@@ -26,8 +26,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Lists the restrictions that the last restore has lost, and repeats them. */
-@Command(name = "lost", description = "List the halts, kills and lock-outs that a restore has lost, and repeat them.",
-    footer = {"", "It knows only what its sources have seen. ./gavel status warns until --repeat has succeeded."})
+@Command(name = "lost",
+    description = "List the halts and other restrictions that a restored backup lacks, or impose them again.",
+    footer = {"",
+        "The command finds only the restrictions that are recorded in the directories of --from. ./gavel status",
+        "shows a warning until you have imposed them again with --repeat."})
 public final class LostCommand extends VenueCommand
 {
     @Option(names = "--from", split = ",", paramLabel = "DIR,...",

@@ -12,8 +12,11 @@ import picocli.CommandLine.Command;
 import java.util.List;
 
 /** Ends what {@link ClosedOption} has begun. */
-@Command(name = "open", description = "Open a venue that a restore or a promotion has left closed.",
-    footer = {"", "Repeat the lost restrictions first: see ./gavel lost. Halts and kill switches stay as they are."})
+@Command(name = "open",
+    description = "Reopen a venue that is closed after a restore, or after its standby region took over.",
+    footer = {"",
+        "First use ./gavel lost to impose again the restrictions that the restored data lacks. Opening the venue",
+        "does not end any halt or kill switch."})
 public final class OpenCommand extends OperatorCommand
 {
     @Override

@@ -27,13 +27,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Has every node drop the log that nobody needs any more. */
-@Command(name = "purge", description = "Have every node drop the log that no node, snapshot or backup needs any more.",
-    footer = {
-        "",
-        "What is kept: everything from the snapshot on that --keep-snapshots names, from where the slowest node is,",
-        "and from where each backup is. Snapshots and events are all kept. Whole files go, as",
-        "gavel.archive.segment.length says. A blank node cannot join by itself afterwards: see rebuild-node."
-    })
+@Command(name = "purge",
+    description = "Free disk space by deleting the old part of each node's log that is no longer needed.",
+    footer = {"",
+        "The nodes keep the log from the oldest snapshot that --keep-snapshots asks for, and all that the slowest",
+        "node or a backup has yet to copy. No snapshot or event is deleted. The log is deleted in whole files, whose",
+        "size is gavel.archive.segment.length. Afterwards, a node with an empty data directory can't join by itself:",
+        "use ./gavel rebuild-node."})
 public final class PurgeCommand extends VenueCommand
 {
     @Mixin

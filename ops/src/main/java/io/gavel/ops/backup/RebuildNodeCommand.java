@@ -29,13 +29,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Makes a node's data directory anew from its peers, or from a copy. */
-@Command(name = "rebuild-node", description = "Make a dead node's data directory anew, from its peers or from a copy.",
-    footer = {
-        "",
-        "Run on the machine of the dead node. From the peers it takes all that was committed when it began. What the",
-        "node had is kept beside it as DIR.broken-TIME, or on a disk of its own as DIR/gavel.broken-TIME.",
-        "A venue of one node, or one that has lost most of its nodes, needs restore instead."
-    })
+@Command(name = "rebuild-node",
+    description = "Recreate a failed node's data directory, from the other nodes or from a copy.",
+    footer = {"",
+        "Run this command on the failed node's machine. It copies all that the other nodes had committed when it",
+        "began. The node's old files are kept as DIR.broken-TIME, or as DIR/gavel.broken-TIME if DIR is a disk of",
+        "its own. If the venue has only one node, or has lost most of its nodes, use ./gavel restore instead."})
 public final class RebuildNodeCommand extends VenueCommand
 {
     private static final long POLL_MS = 100;

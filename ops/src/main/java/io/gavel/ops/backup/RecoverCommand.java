@@ -28,9 +28,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Makes a lost machine's folder from its backup. */
-@Command(name = "recover", description = "Make a lost machine's folder from the backup of init --backup, and its key.",
-    footer = {"", "A venue of one machine gets its nodes' data too, and comes back closed. The folder of a new host",
-        "that ./gavel members has written gets only the old host's ledger, console and FIX sessions."})
+@Command(name = "recover",
+    description = "Recreate a lost machine's folder, with its configuration and secrets, from its backup.",
+    footer = {"",
+        "The venue must have been set up with ./gavel init --backup, and you need the backup.key that init wrote. If",
+        "the venue ran on one machine, its nodes' data is restored too, and it stays closed until ./gavel open. If",
+        "--to is a folder that ./gavel members has written for a new host, it gets only the old host's reporter",
+        "database, console data and FIX sessions."})
 public final class RecoverCommand extends GavelCommand
 {
     private static final String REHEARSAL_NOTE = "last-rehearsal";

@@ -41,12 +41,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Makes the data directories of a venue's nodes from a backup, or from one node's files. */
-@Command(name = "restore", description = "Make the nodes' data directories from a backup, or from one node's files.",
-    footer = {
-        "",
-        "What is printed at the end (log position, event, business hash) is what the originals had at that position. A",
-        "venue that starts on these directories shows the same business hash by ./gavel hash until it trades."
-    })
+@Command(name = "restore",
+    description = "Create the nodes' data directories from a backup, or from the files of one node.",
+    footer = {"",
+        "At the end, the command prints the log position and the event that it has restored up to, and the business",
+        "hash: a checksum of the orders, balances and other data that the original nodes had at that position. Start",
+        "a venue on the new directories, and ./gavel hash shows the same checksum until it trades."})
 public final class RestoreCommand extends GavelCommand
 {
     static final String SET_ASIDE = "set-aside";

@@ -34,7 +34,8 @@ import java.util.regex.Pattern;
 import static io.gavel.ops.capacity.NodeCapacity.text;
 
 /** Shows and sets the memory that the state may take. */
-@Command(name = "capacity", description = "Show and set how much memory the state may take on each node.",
+@Command(name = "capacity",
+    description = "Show and set how much memory the venue's orders, accounts and other data may take.",
     subcommands = { CapacityCommand.Show.class, CapacityCommand.Set.class })
 public final class CapacityCommand extends CommandGroup
 {
@@ -58,8 +59,8 @@ public final class CapacityCommand extends CommandGroup
 
     /** Shows it. */
     @Command(name = "show",
-        description = "Show the capacity, the participant who uses most of it, and how long it will take to reach " +
-        "each limit.")
+        description = "Show how much memory the venue's data may take, which participant uses the most, and how " +
+            "long it will take to reach each limit.")
     static final class Show extends VenueCommand
     {
         @Mixin
@@ -115,7 +116,9 @@ public final class CapacityCommand extends CommandGroup
     }
 
     /** Sets it. */
-    @Command(name = "set", description = "Raise or lower the capacity, within what every node's heap holds.")
+    @Command(name = "set",
+        description = "Set how much memory the venue's data may take on each node. The amount must fit into every " +
+            "node's Java heap.")
     static final class Set extends OperatorCommand
     {
         private static final Pattern SIZE = Pattern.compile("([1-9][0-9]{0,6}) ?([mg])(ib)?");

@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 import static io.gavel.ops.capacity.NodeCapacity.text;
 
 /** Tells what a venue of some size needs. */
-@Command(name = "plan", description = "Work out rates, heap, disk, bandwidth and gateways for a venue of some size.")
+@Command(name = "plan",
+    description = "Estimate the memory, disk, bandwidth and gateways that a venue of a given size needs.")
 public final class PlanCommand extends GavelCommand
 {
     private static final int FOLLOWERS = 2;

@@ -12,13 +12,15 @@ import java.util.List;
 import java.util.Objects;
 
 /** Keeps venues under names. */
-@Command(name = "context", description = "Keep venues and their passwords under names, and choose one.",
+@Command(name = "context",
+    description = "Save venues' addresses and passwords under names, and choose the one that commands use.",
     subcommands = {
         ContextCommand.Add.class, ContextCommand.Use.class, ContextCommand.Show.class, ContextCommand.Remove.class})
 public final class ContextCommand extends CommandGroup
 {
-    @Command(name = "add", description = "Keep the venue that the options name, with the passwords of its file and " +
-        "that of --participant, which is asked for where it is not known.")
+    @Command(name = "add",
+        description = "Save a venue's addresses and passwords under a name. The passwords are those in the venue's " +
+            "file, and that of --participant, which is asked for if it is not known.")
     static final class Add extends VenueCommand
     {
         @Parameters(index = "0", paramLabel = "NAME", description = "The name of the new context.")
@@ -35,7 +37,7 @@ public final class ContextCommand extends CommandGroup
         }
     }
 
-    @Command(name = "use", description = "Send the commands that name no venue to this one.")
+    @Command(name = "use", description = "Choose the saved venue that commands go to when their options name no venue.")
     static final class Use extends GavelCommand
     {
         @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "The context's name.")
@@ -68,7 +70,7 @@ public final class ContextCommand extends CommandGroup
         }
     }
 
-    @Command(name = "list", description = "List the contexts, and whose passwords each has.")
+    @Command(name = "list", description = "List the saved venues (contexts), and whose passwords are saved with each.")
     static final class Show extends GavelCommand
     {
         @Override
@@ -93,7 +95,8 @@ public final class ContextCommand extends CommandGroup
         }
     }
 
-    @Command(name = "remove", description = "Forget a context and its passwords.")
+    @Command(name = "remove",
+        description = "Delete the saved addresses and passwords of a venue. The venue itself is not affected.")
     static final class Remove extends GavelCommand
     {
         @Parameters(index = "0", paramLabel = "NAME", description = "The context's name.")

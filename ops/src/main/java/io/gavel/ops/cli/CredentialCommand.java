@@ -20,7 +20,7 @@ import java.util.Properties;
 /** Makes the verifier of a password, which a node's configuration may hold. */
 @Command(
     name = "credential",
-    description = "Print the verifier of a password for a node's configuration (gavel.operator.verifier).")
+    description = "Print the salted hash of a password, for a node's setting gavel.operator.verifier.")
 public final class CredentialCommand extends GavelCommand
 {
     @Parameters(index = "0", paramLabel = "NAME", description = "Whose password it is, for the prompt.")

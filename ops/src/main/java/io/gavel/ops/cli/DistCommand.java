@@ -4,7 +4,7 @@ import picocli.CommandLine.Command;
 
 /** Stands for the launcher's {@code dist} in the list of commands. */
 @Command(name = "dist",
-    description = "Make an archive, a Debian package and the SDK's Maven repository in target/dist.")
+    description = "Package Gavel in target/dist: as an archive, a Debian package and the SDK for Maven.")
 public final class DistCommand extends GavelCommand
 {
     @Override

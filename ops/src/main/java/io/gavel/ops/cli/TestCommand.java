@@ -4,7 +4,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Stands for the launcher's {@code test}, which runs the build's whole test suite, in the list of commands. */
-@Command(name = "test", description = "Run the first tier of the tests, or another one. Other arguments go to Maven.")
+@Command(name = "test",
+    description = "Run Gavel's basic tests, or the slower ones by an option. Other arguments go to Maven.")
 public final class TestCommand extends GavelCommand
 {
     @Option(names = "--quick", description = "The first tier without nodes or slow tests: for while you work.")

@@ -40,7 +40,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** Runs a client gateway in the foreground, until it is asked to end. */
-@Command(name = "serve", description = "Serve the orders and accounts of traders to holders of an API key.")
+@Command(name = "serve",
+    description = "Run the client gateway, where traders with an API key place orders and read their accounts.")
 public final class ClientGatewayServeCommand extends ServerCommand
 {
     @Option(names = "--master-key-file", required = true, paramLabel = "FILE",

@@ -44,7 +44,7 @@ import static io.gavel.ops.action.KeyChanges.expireTime;
 /** The API keys by which client gateways know a trader's programs. */
 @Command(
     name = "key",
-    description = "Make, list and revoke API keys, and rotate the master key.",
+    description = "Make, list and revoke API keys, and replace the master key that protects their secrets.",
     subcommands = {
         KeyCommand.New.class,
         KeyCommand.ListAll.class,
@@ -233,7 +233,9 @@ public final class KeyCommand extends CommandGroup
         }
     }
 
-    @Command(name = "revoke", description = "End an API key for good. Its streams are closed; its orders stay.")
+    @Command(name = "revoke",
+        description = "Revoke an API key permanently. Streams that were opened with it are closed, but its orders " +
+            "stay open.")
     static final class Revoke extends OnKeys
     {
         @Parameters(index = "0", paramLabel = "KEY", description = "The API key, as 'key list' shows it.")

@@ -29,7 +29,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /** Seals the secret of each HMAC key for a new master key. Each key is one command, so it may be ended at any time. */
-@Command(name = "rotate-master", description = "Seal all HMAC keys for a new master key. Traders keep their secrets.",
+@Command(name = "rotate-master",
+    description = "Encrypt the stored secrets of all HMAC API keys for a new master key. The secrets that traders " +
+        "use do not change.",
     footer = {"", "First restart each client gateway with --master-key-file NEW --previous-master-key-file OLD. If " +
         "this command is interrupted, run it again."})
 final class RotateMasterCommand extends OperatorCommand

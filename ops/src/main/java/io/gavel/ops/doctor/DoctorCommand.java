@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Says whether this machine is fit for a node. */
-@Command(name = "doctor", description = "Check this machine, a node's configuration and a running venue, and name " +
-    "each mend.",
+@Command(name = "doctor",
+    description = "Check this machine, a node's configuration and a running venue, and suggest fixes.",
     footer = {"", "Run it as the user of the node. It changes nothing. The exit status is 1 where it finds a PROBLEM."})
 public final class DoctorCommand extends VenueCommand
 {

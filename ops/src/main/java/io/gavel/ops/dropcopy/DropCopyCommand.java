@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "drop-copy",
     synopsisSubcommandLabel = "COMMAND",
-    description = "Serve and read drop copies: a participant's executions, live and from any event.",
+    description = "Serve or read drop copies, which list a participant's past and live executions.",
     subcommands = {
         DropCopyServeCommand.class,
         DropCopyReadCommand.class,

@@ -17,7 +17,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Prints a participant's executions as they happen, and before that those since an event. */
-@Command(name = "read", description = "Print a participant's executions, one a line: read --url URL --from 1.")
+@Command(name = "read",
+    description = "Print a participant's executions, one on each line, as a drop copy server sends them.")
 public final class DropCopyReadCommand extends VenueCommand
 {
     private static final Duration MOMENT = Duration.ofMillis(200);

@@ -22,7 +22,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Runs a drop copy server in the foreground, until it is asked to end. */
-@Command(name = "serve", description = "Serve the executions of a venue's participants to their readers.")
+@Command(name = "serve", description = "Run the server that sends each participant a copy of its executions.")
 public final class DropCopyServeCommand extends ServerCommand
 {
     private static final int PORT_MAX = 65_535;

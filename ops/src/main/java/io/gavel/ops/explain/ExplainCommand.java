@@ -25,7 +25,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Explains the slowest commands of a venue that runs, or of recordings that were kept. */
-@Command(name = "explain", description = "Record this machine's nodes, and show where the slowest commands waited.")
+@Command(name = "explain",
+    description = "Profile the nodes on this machine, and show where the slowest commands had to wait.")
 public final class ExplainCommand extends VenueCommand
 {
     private static final Duration LONGEST = Duration.ofMinutes(10);

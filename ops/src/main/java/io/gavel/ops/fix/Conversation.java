@@ -39,11 +39,9 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 /** A command that logs on, sends its requests, shows every message, and logs out. */
-@Command(footer = {
-    "",
-    "The logon resets the session's sequence numbers: do not use a session that a broker's engine has.",
-    "The exit status is 1 where the logon or a request is rejected."
-})
+@Command(footer = {"",
+    "This command resets the FIX session's sequence numbers when it logs on, so do not use a session that a",
+    "broker's own FIX engine uses. The exit status is 1 if the logon or a request is rejected."})
 abstract class Conversation extends GavelCommand
 {
     private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -12,7 +12,7 @@ import java.util.List;
 /** FIX sessions, and a client for people. */
 @Command(
     name = "fix",
-    description = "Manage FIX sessions, or try one: send messages, and see them with names beside the tags.",
+    description = "Manage the venue's FIX sessions, or send FIX messages by hand to try a session.",
     subcommands = {
         SessionCommand.class,
         FixCommand.Logon.class,
@@ -34,7 +34,9 @@ public final class FixCommand extends CommandGroup
         return Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
     }
 
-    @Command(name = "logon", description = "Log on and off. With --for, show what comes meanwhile.")
+    @Command(name = "logon",
+        description = "Log on to a FIX session and off again. With --for, stay that long and show the messages that " +
+            "arrive.")
     static final class Logon extends Conversation
     {
         @Override
@@ -44,7 +46,8 @@ public final class FixCommand extends CommandGroup
         }
     }
 
-    @Command(name = "order", description = "Send a NewOrderSingle, and show its reports.")
+    @Command(name = "order",
+        description = "Place an order over FIX (NewOrderSingle), and show the venue's execution reports.")
     static final class Order extends Conversation
     {
         @Parameters(index = "0", paramLabel = "SYMBOL", description = "The instrument.")
@@ -75,7 +78,8 @@ public final class FixCommand extends CommandGroup
         }
     }
 
-    @Command(name = "cancel", description = "Send an OrderCancelRequest, and show its answer.")
+    @Command(name = "cancel",
+        description = "Cancel an order over FIX (OrderCancelRequest), and show the venue's answer.")
     static final class Cancel extends Conversation
     {
         @Parameters(index = "0", paramLabel = "SYMBOL", description = "The order's instrument.")
@@ -95,7 +99,9 @@ public final class FixCommand extends CommandGroup
         }
     }
 
-    @Command(name = "book", description = "Send a MarketDataRequest. With --for, show changes and trades too.")
+    @Command(name = "book",
+        description = "Ask for an order book over FIX (MarketDataRequest). With --for, also show its changes and " +
+            "trades.")
     static final class Book extends Conversation
     {
         @Parameters(index = "0", paramLabel = "SYMBOL", description = "The instrument.")
@@ -113,7 +119,9 @@ public final class FixCommand extends CommandGroup
         }
     }
 
-    @Command(name = "send", description = "Send any messages, each after the answer to the one before.")
+    @Command(name = "send",
+        description = "Send FIX messages that you write yourself. Each is sent once the one before it has been " +
+            "answered.")
     static final class Send extends Conversation
     {
         @Parameters(arity = "1..*", paramLabel = "MESSAGE",

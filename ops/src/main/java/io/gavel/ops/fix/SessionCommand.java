@@ -75,7 +75,7 @@ final class SessionCommand extends CommandGroup
         }
     }
 
-    @Command(name = "add", description = "Add a session. Its password is shown this once.")
+    @Command(name = "add", description = "Add a FIX session. Its password is shown only this once.")
     static final class Add extends OnRegistry
     {
         @Parameters(index = "0", paramLabel = "COMPID", description = "The broker's SenderCompID.")

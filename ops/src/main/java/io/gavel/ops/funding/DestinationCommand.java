@@ -80,7 +80,9 @@ final class DestinationCommand extends CommandGroup
         abstract void run(GavelClient client, int ownerId) throws InterruptedException;
     }
 
-    @Command(name = "add", description = "As a trader, register a destination. It needs a key that may withdraw.")
+    @Command(name = "add",
+        description = "As a trader, register an address to withdraw to. You need an API key with the right to " +
+            "withdraw.")
     static final class Add extends VenueCommand
     {
         @Mixin
@@ -104,7 +106,7 @@ final class DestinationCommand extends CommandGroup
         }
     }
 
-    @Command(name = "list", description = "List a trader's destinations.")
+    @Command(name = "list", description = "List the addresses that a trader has registered for withdrawals.")
     static final class ListAll extends OfTrader
     {
         @Override
@@ -123,7 +125,9 @@ final class DestinationCommand extends CommandGroup
         }
     }
 
-    @Command(name = "remove", description = "Remove a destination. The custodian can take no more withdrawals to it.")
+    @Command(name = "remove",
+        description = "Remove an address that a trader has registered for withdrawals. No further withdrawal to it " +
+            "can start to be paid.")
     static final class Remove extends OfTrader
     {
         @Mixin

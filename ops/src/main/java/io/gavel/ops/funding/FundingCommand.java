@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 /** Money that comes in and goes out through a custodian. */
 @Command(
     name = "funding",
-    description = "Set funding terms, and list, ask for, approve and book deposits and withdrawals.",
+    description = "Set the rules for deposits and withdrawals, and list, request, approve and book them.",
     subcommands = {
         TermsCommands.Set.class,
         TermsCommands.ListAll.class,

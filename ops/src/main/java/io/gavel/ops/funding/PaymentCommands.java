@@ -32,7 +32,7 @@ final class PaymentCommands
     {
     }
 
-    @Command(name = "show", description = "Show how one deposit or withdrawal stands.")
+    @Command(name = "show", description = "Show the status of one deposit or withdrawal.")
     static final class Show extends QueryCommand
     {
         @Parameters(index = "0", paramLabel = "PAYMENT", description = ID)
@@ -60,7 +60,9 @@ final class PaymentCommands
         long paymentId;
     }
 
-    @Command(name = "approve", description = "As an operator or a risk officer, let the custodian pay a withdrawal.")
+    @Command(name = "approve",
+        description = "As an operator or a risk officer, approve a withdrawal, so that the custodian (the bank or " +
+            "wallet service) may pay it.")
     static final class Approve extends OnWithdrawal
     {
         @Override
@@ -70,7 +72,9 @@ final class PaymentCommands
         }
     }
 
-    @Command(name = "decline", description = "As an operator or a risk officer, end a withdrawal that is not taken.")
+    @Command(name = "decline",
+        description = "As an operator or a risk officer, refuse a withdrawal that the custodian (the bank or wallet " +
+            "service) has not begun to pay.")
     static final class Decline extends OnWithdrawal
     {
         @Override
@@ -81,8 +85,8 @@ final class PaymentCommands
     }
 
     @Command(name = "take",
-        description = "As the custodian or an operator, claim a withdrawal before you pay it. The trader can then no " +
-        "longer cancel it.")
+        description = "As an operator or the custodian (the bank or wallet service), tell the venue that you are " +
+            "about to pay a withdrawal. The trader can then no longer cancel it.")
     static final class Take extends OnWithdrawal
     {
         @Override
@@ -92,7 +96,9 @@ final class PaymentCommands
         }
     }
 
-    @Command(name = "complete", description = "As the custodian or an operator, book a taken withdrawal as paid.")
+    @Command(name = "complete",
+        description = "As an operator or the custodian (the bank or wallet service), report that you have paid a " +
+            "withdrawal that you announced with ./gavel funding take.")
     static final class Complete extends OnWithdrawal
     {
         @Option(names = "--reference", required = true, paramLabel = "TEXT",
@@ -109,7 +115,9 @@ final class PaymentCommands
         }
     }
 
-    @Command(name = "fail", description = "As the custodian or an operator, say that a withdrawal will never be paid.")
+    @Command(name = "fail",
+        description = "As an operator or the custodian (the bank or wallet service), report that a withdrawal will " +
+            "never be paid.")
     static final class Fail extends OnWithdrawal
     {
         @Option(names = "--reference", paramLabel = "TEXT", description = "The bank's reference, if it gave one.")
@@ -128,7 +136,9 @@ final class PaymentCommands
         PENDING, CREDITED, REVERSED
     }
 
-    @Command(name = "deposit", description = "As the custodian or an operator, report a deposit. It is safe to repeat.")
+    @Command(name = "deposit",
+        description = "As an operator or the custodian (the bank or wallet service), tell the venue that a deposit " +
+            "has arrived. Repeating the command does not book it twice.")
     static final class Deposit extends OperatorCommand
     {
         @Parameters(index = "0", paramLabel = "ACCOUNT", description = AccountArgument.HELP)

@@ -29,7 +29,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
 /** Lists payments. */
-@Command(name = "list", description = "List the payments that have not ended; with a trader as --participant, all his.")
+@Command(name = "list",
+    description = "List the deposits and withdrawals that are still in progress. With a trader as --participant, " +
+        "list all of that trader's, including finished ones.")
 final class PaymentListCommand extends QueryCommand
 {
     private static final int ROWS = 1_000;

@@ -22,8 +22,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Puts payments on their side of the splits and dividends. */
-@Command(name = "place", description = "Say where payments belong among their asset's corporate actions.",
-    footer = { "", "The venue corrects the shares and the dividends. It is safe to repeat, also with another place." })
+@Command(name = "place",
+    description = "After a restore from a backup, tell the venue whether deposits and withdrawals were made before " +
+        "or after a split, a dividend or a change of symbol.",
+    footer = {"",
+        "The venue then corrects the accounts' shares and dividends. It is safe to repeat this command, even with a",
+        "different --before or --last."})
 final class PlaceCommand extends OperatorCommand
 {
     @Parameters(arity = "1..*", paramLabel = "PAYMENT",

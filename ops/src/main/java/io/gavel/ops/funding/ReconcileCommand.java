@@ -41,12 +41,12 @@ import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 
 /** Tells a restored venue what a custodian or staff has done, so that nothing is paid twice and no deposit is lost. */
-@Command(name = "reconcile", description = "After a restore, book a custodian's or staff's list of payments.",
-    footer = {
-        "",
-        "It is safe to repeat. Run it without --end first, and check that the withdrawals which it lists as unpaid",
-        "really are. docs/operating/payments-after-a-restore.md has the file's columns."
-    })
+@Command(name = "reconcile",
+    description = "After a restore from a backup, tell the venue which deposits and withdrawals were really made. " +
+        "They come from a CSV file of the custodian (the bank or wallet service) or of staff.",
+    footer = {"",
+        "It is safe to repeat this command. Run it without --end first, and check that the withdrawals that it lists",
+        "as unpaid really are unpaid. docs/operating/payments-after-a-restore.md describes the file's columns."})
 final class ReconcileCommand extends OperatorCommand
 {
     private static final int SHOWN_MAX = 1_000;

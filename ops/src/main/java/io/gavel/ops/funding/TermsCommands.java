@@ -39,7 +39,9 @@ final class TermsCommands
     {
     }
 
-    @Command(name = "set", description = "Give an asset a custodian and terms. What you leave out stays as it is.")
+    @Command(name = "set",
+        description = "Set an asset's custodian (the bank or wallet service that holds it), and the fee and limits " +
+            "for paying it in and out. Settings that you leave out stay as they are.")
     static final class Set extends OperatorCommand
     {
         @Parameters(index = "0", paramLabel = "ASSET", description = "The asset's symbol.")
@@ -121,7 +123,8 @@ final class TermsCommands
         }
     }
 
-    @Command(name = "terms", description = "List the assets that have funding terms.")
+    @Command(name = "terms",
+        description = "List the assets that are set up for deposits and withdrawals, with their settings.")
     static final class ListAll extends QueryCommand
     {
         @Override

@@ -47,7 +47,8 @@ final class TraderCommands
         output.print(outcome.document(), outcome.text());
     }
 
-    @Command(name = "withdraw", description = "As a trader, ask for a withdrawal. It needs a key that may withdraw.")
+    @Command(name = "withdraw",
+        description = "As a trader, ask for a withdrawal. You need an API key with the right to withdraw.")
     static final class Withdraw extends VenueCommand
     {
         @Parameters(index = "0", paramLabel = "AMOUNT", description = "What the destination gets. A fee is on top.")
@@ -93,7 +94,9 @@ final class TraderCommands
         }
     }
 
-    @Command(name = "cancel", description = "As a trader, cancel a withdrawal that the custodian has not taken.")
+    @Command(name = "cancel",
+        description = "As a trader, cancel a withdrawal, unless the custodian (the bank or wallet service) has " +
+            "begun to pay it.")
     static final class Cancel extends VenueCommand
     {
         @Parameters(index = "0", paramLabel = "PAYMENT", description = PaymentCommands.ID)

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** Trading calendars of groups. */
 @Command(
     name = "calendar",
-    description = "Set and show the trading calendars of groups.",
+    description = "Set and show the trading hours and holidays of groups of instruments.",
     subcommands = {
         CalendarCommand.Set.class,
         CalendarCommand.Show.class,
@@ -31,8 +31,8 @@ public final class CalendarCommand extends CommandGroup
 {
     /** Sets one. */
     @Command(name = "set", description = {
-        "Set a group's trading calendar from a JSON file, or the usual hours by --defaults.",
-        "Set it again where the zone's rules change: the next 20 years of its offsets go with it.",
+        "Set the trading calendar of a group of instruments from a JSON file, or to the usual hours by --defaults.",
+        "The calendar stores its time zone's offsets for the next 20 years, so set it again if they change.",
         "File: {\"zone\": \"America/New_York\", \"preOpen\": \"09:00\", \"openingAuction\": \"09:25\",",
         "\"continuous\": \"09:30\", \"closingAuction\": \"16:00\", \"postClose\": \"16:05\", \"closed\": \"16:30\",",
         "\"weekdays\": [\"MONDAY\", ...], \"holidays\": [\"2026-12-25\"], \"halfDays\": {\"2026-11-27\": \"13:00\"}}",
@@ -69,7 +69,9 @@ public final class CalendarCommand extends CommandGroup
     }
 
     /** Shows what they come to. */
-    @Command(name = "show", description = "Show the groups that have a calendar, and what comes next.")
+    @Command(name = "show",
+        description = "Show the groups of instruments that have a trading calendar, and the next change of phase of " +
+            "each.")
     static final class Show extends QueryCommand
     {
         @Override

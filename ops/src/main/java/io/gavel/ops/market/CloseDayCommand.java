@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 
 /** Ends the day by hand. */
 @Command(name = "close-day",
-    description = "End the day of every instrument now: DAY orders expire, limits and client order ids begin anew.")
+    description = "End the trading day now. DAY orders expire; daily limits and client order ids start anew.")
 public final class CloseDayCommand extends ChangeCommand
 {
     @Override

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** Price collars of instruments. */
 @Command(
     name = "collar",
-    description = "Set and list the price collars of instruments.",
+    description = "Set and list price collars, which reject far-off prices and pause trading on sudden moves.",
     subcommands = {
         CollarCommand.Set.class,
         CollarCommand.ListAll.class,
@@ -31,7 +31,9 @@ public final class CollarCommand extends CommandGroup
 {
     /** Sets both bands. */
     @Command(name = "set",
-        description = "Set the price collars of an instrument. A band that you leave out is turned off.")
+        description = "Set an instrument's price limits: the static band rejects orders with far-off prices, and " +
+            "the dynamic band pauses trading after a sudden move. A band that you leave out is turned " +
+            "off.")
     static final class Set extends ChangeCommand
     {
         @Parameters(index = "0", paramLabel = "SYMBOL", description = "The instrument's symbol.")
@@ -64,7 +66,7 @@ public final class CollarCommand extends CommandGroup
     }
 
     /** Lists them. */
-    @Command(name = "list", description = "List the price collars.")
+    @Command(name = "list", description = "List the instruments' price limits (collars).")
     static final class ListAll extends QueryCommand
     {
         @Override

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 /** When the day ends in markets that never close. */
 @Command(
     name = "day-roll",
-    description = "Set and show when the day ends for instruments without a calendar.",
+    description = "Set and show when the trading day ends for instruments that trade around the clock.",
     subcommands = {
         DayRollCommand.Set.class,
         DayRollCommand.Off.class,
@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
     })
 public final class DayRollCommand extends CommandGroup
 {
-    @Command(name = "set", description = "End the day of instruments without a calendar at this time of each day.")
+    @Command(name = "set",
+        description = "Set the time at which each trading day ends for instruments that have no trading calendar.")
     static final class Set extends ChangeCommand
     {
         @Parameters(index = "0", paramLabel = "TIME", description = "Such as 17:00.")
@@ -39,7 +40,9 @@ public final class DayRollCommand extends CommandGroup
         }
     }
 
-    @Command(name = "off", description = "End the day of instruments without a calendar only by close-day.")
+    @Command(name = "off",
+        description = "Stop ending the trading day automatically for instruments that have no trading calendar. " +
+            "Their day then ends only when you run ./gavel close-day.")
     static final class Off extends ChangeCommand
     {
         @Override

@@ -34,7 +34,7 @@ import java.util.Map;
 /** What trades cost. */
 @Command(
     name = "fees",
-    description = "Set and list what trades cost, and which account gets it.",
+    description = "Set and list the trading fees, and choose the account that receives them.",
     subcommands = {
         FeesCommand.Set.class,
         FeesCommand.Remove.class,
@@ -45,7 +45,8 @@ import java.util.Map;
 public final class FeesCommand extends CommandGroup
 {
     /** Sets rates. */
-    @Command(name = "set", description = "Set the rates of a fee class, in basis points of the notional.")
+    @Command(name = "set",
+        description = "Set the fee rates for a class of instruments, in basis points of a trade's value.")
     static final class Set extends ChangeCommand
     {
         @Option(names = "--class", paramLabel = "0..63", defaultValue = "0",
@@ -93,7 +94,8 @@ public final class FeesCommand extends CommandGroup
     }
 
     /** Removes a participant's own rates. */
-    @Command(name = "remove", description = "Remove a participant's own rates in a fee class.")
+    @Command(name = "remove",
+        description = "Remove the special fee rates that a participant has for a class of instruments.")
     static final class Remove extends OperatorCommand
     {
         @Option(names = "--class", paramLabel = "0..63", defaultValue = "0",
@@ -112,7 +114,7 @@ public final class FeesCommand extends CommandGroup
     }
 
     /** Says where fees go. */
-    @Command(name = "account", description = "Say to which account fees go.")
+    @Command(name = "account", description = "Choose the account that receives the fees.")
     static final class Account extends ChangeCommand
     {
         @Parameters(index = "0", paramLabel = "ACCOUNT", description = AccountArgument.HELP)
@@ -126,7 +128,9 @@ public final class FeesCommand extends CommandGroup
     }
 
     /** Lists what was set. */
-    @Command(name = "list", description = "List the rates and the tiers, in basis points, and the fee account.")
+    @Command(name = "list",
+        description = "List the fee rates in basis points, the tiers of rates by traded volume, and the account " +
+            "that receives the fees.")
     static final class ListAll extends QueryCommand
     {
         @Override

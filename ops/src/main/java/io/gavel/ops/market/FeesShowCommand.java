@@ -20,7 +20,8 @@ import java.util.Optional;
 import static io.gavel.ops.cli.VenueOptions.await;
 
 /** What one trader pays. */
-@Command(name = "show", description = "Show the rates that hold for a trader, and the trader's tier.")
+@Command(name = "show",
+    description = "Show the fee rates that apply to a trader, and the tier that the trader's volume has reached.")
 final class FeesShowCommand extends VenueCommand
 {
     @Option(names = "--for", paramLabel = "NAME",

@@ -7,7 +7,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Halts trading. */
-@Command(name = "halt", description = "Halt an instrument or the market: only cancels are taken until it is resumed.")
+@Command(name = "halt",
+    description = "Halt trading in one instrument or in all. Until it resumes, only cancels are accepted.")
 public final class HaltCommand extends UrgentCommand
 {
     @Mixin

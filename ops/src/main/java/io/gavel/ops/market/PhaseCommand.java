@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 /** Where in their trading day groups and instruments are. */
 @Command(
     name = "phase",
-    description = "Show the phases of groups and instruments, or put a group into one.",
+    description = "Show or change the trading phase of instruments, such as auction, continuous or closed.",
     subcommands = PhaseCommand.Set.class)
 public final class PhaseCommand extends QueryCommand
 {
@@ -92,7 +92,9 @@ public final class PhaseCommand extends QueryCommand
     }
 
     /** Puts a group into a phase. */
-    @Command(name = "set", description = "Put a group into a phase now; its calendar's next change still comes.")
+    @Command(name = "set",
+        description = "Put a group of instruments into a trading phase now. The next change in the group's calendar " +
+            "still takes place.")
     static final class Set extends ChangeCommand
     {
         @Parameters(index = "0", paramLabel = "GROUP", description = "0 to 255, or all.")

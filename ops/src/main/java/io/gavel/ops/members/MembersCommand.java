@@ -103,7 +103,8 @@ public final class MembersCommand extends CommandGroup
         }
     }
 
-    @Command(name = "list", description = "Show each node of both regions, and what it is doing.")
+    @Command(name = "list",
+        description = "List the venue's nodes, including those of its standby region, and show what each is doing.")
     static final class ListCommand extends MachinesCommand
     {
         @Override
@@ -133,9 +134,13 @@ public final class MembersCommand extends CommandGroup
         }
     }
 
-    @Command(name = "set", description = "Go on with another list of nodes, after a stop of seconds. Nothing is lost.",
-        footer = {"", "New hosts copy the venue first, while it trades. At least one node has to stay. A venue on",
-            "the loopback address keeps its node 0, and the first host is this machine."})
+    @Command(name = "set",
+        description = "Change which hosts run the venue's nodes. Trading pauses for some seconds while the nodes " +
+            "restart, and no order or trade is lost.",
+        footer = {"",
+            "New hosts first copy the venue's data, while trading goes on. At least one of the present nodes must",
+            "stay. If the venue runs on the loopback address, its node 0 stays, and the first host that you name",
+            "must be this machine."})
     static final class SetCommand extends ChangeCommand
     {
         @Parameters(paramLabel = "HOST[:PORT]", split = ",", arity = "1", description = "1, 3, 5 or 7 hosts.")
@@ -212,8 +217,11 @@ public final class MembersCommand extends CommandGroup
         }
     }
 
-    @Command(name = "replace", description = "Give a node's place to another host, while the venue trades.",
-        footer = {"", "The old host may be dead. Without NEW, a blank machine takes the old one's name or address."})
+    @Command(name = "replace",
+        description = "Move one of the venue's nodes to another host, while the venue goes on trading.",
+        footer = {"",
+            "The old host need not be running. Leave out NEW if an empty machine takes over the old host's name or",
+            "address."})
     static final class ReplaceCommand extends ChangeCommand
     {
         @Parameters(index = "0", paramLabel = "OLD", description = "The host that leaves.")
@@ -249,7 +257,9 @@ public final class MembersCommand extends CommandGroup
         }
     }
 
-    @Command(name = "standby", description = "Give the venue a standby region, or another one, or none.")
+    @Command(name = "standby",
+        description = "Add, replace or remove the venue's standby region: nodes at another site that copy the venue " +
+            "and can take over.")
     static final class StandbyCommand extends ChangeCommand
     {
         @Parameters(paramLabel = "HOST[:PORT]", split = ",", arity = "0..1", description = "1, 3 or 5 hosts.")
@@ -283,9 +293,12 @@ public final class MembersCommand extends CommandGroup
         }
     }
 
-    @Command(name = "resume", description = "Finish or take back a change that was interrupted.",
-        footer = {"", "It also starts nodes that wait for their standby region. Do that only if you know that the",
-            "region has not been promoted."})
+    @Command(name = "resume",
+        description = "Finish a change of the venue's hosts that was interrupted, or undo it if no node has started " +
+            "with the new list of hosts.",
+        footer = {"",
+            "This command also starts nodes that are waiting to hear from their standby region. Use it for that only",
+            "if you know that the standby region has not taken over (by ./gavel promote)."})
     static final class ResumeCommand extends ChangeCommand
     {
         @Override

@@ -24,9 +24,12 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Has the standby region take over from a region that is lost. */
-@Command(name = "promote", description = "Have the standby region take over. What it has not copied is lost.",
-    footer = {"", "It first stops the old region's nodes for good, as far as it reaches them. The others stop when",
-        "they reach the new region, and don't start before. Under up, the new region then starts its gateways."})
+@Command(name = "promote",
+    description = "Have the venue's standby region take over. Whatever it has not yet copied is lost.",
+    footer = {"",
+        "The command first stops, permanently, those nodes of the old region that it can reach. The other old nodes",
+        "stop as soon as they reach the new region, and can't start before they have reached it. If ./gavel up runs",
+        "the new region, it then starts that region's gateways."})
 public final class PromoteCommand extends MachinesCommand
 {
     @Option(names = "--yes", description = "Don't ask. Required where there is no terminal.")

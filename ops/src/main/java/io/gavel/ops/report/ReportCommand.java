@@ -41,7 +41,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Asks a reporter's ledger. All but a reconciliation with the engine work without the venue. */
-@Command(name = "report", description = "Print statements, trades, holders, fees, settlement, tax or the audit trail.")
+@Command(name = "report",
+    description = "Print a report: statements, trades, holders, fees, settlement, tax or the audit trail.")
 public final class ReportCommand extends VenueCommand
 {
     private static final String DAY = "2026-03-02, today or yesterday";

@@ -18,7 +18,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** Runs the reporter in the foreground, until it is asked to end. */
-@Command(name = "reporter", description = "Keep the ledger that reports are made of, and write each day's files.")
+@Command(name = "reporter",
+    description = "Run the reporter, which books trades and payments in a database and writes daily files.")
 public final class ReporterCommand extends ServerCommand
 {
     @Mixin

@@ -34,7 +34,7 @@ import java.util.Map;
 /** Limits of accounts and participants. */
 @Command(
     name = "limit",
-    description = "Set, clear and list limits: limit set account 1 MAX_ORDER_LOTS 500 --why ...",
+    description = "Set, clear and list risk limits, such as the largest order that an account may place.",
     subcommands = {
         LimitCommand.Set.class,
         LimitCommand.Clear.class,
@@ -125,7 +125,7 @@ public final class LimitCommand extends CommandGroup
     }
 
     /** Takes one away. */
-    @Command(name = "clear", description = "Take a limit away.")
+    @Command(name = "clear", description = "Remove a risk limit from an account or a participant.")
     static final class Clear extends ChangeCommand
     {
         @Mixin
@@ -183,7 +183,9 @@ public final class LimitCommand extends CommandGroup
         }
     }
 
-    @Command(name = "use", description = "Show how much of each worth limit is used. A trader sees only his own.")
+    @Command(name = "use",
+        description = "Show how much is used of each risk limit that is an amount of money. Traders see only their " +
+            "own limits.")
     static final class Use extends VenueCommand
     {
         @Option(names = "--of", paramLabel = "NAME", description = "Only of this participant and its accounts.")

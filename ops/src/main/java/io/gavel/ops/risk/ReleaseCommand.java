@@ -11,7 +11,8 @@ import java.io.IOException;
 import java.util.List;
 
 /** Releases the kill switch. */
-@Command(name = "release", description = "Release the kill switch of an account, a participant or the market.")
+@Command(name = "release",
+    description = "Undo ./gavel kill, so that an account, a participant or the market can trade again.")
 public final class ReleaseCommand extends SwitchCommand
 {
     @Override

@@ -36,13 +36,11 @@ import java.util.concurrent.TimeUnit;
 /** Serves a sandbox to programs in any language, until Ctrl-C or for a time. */
 @Command(
     name = "sandbox",
-    description = "Run an exchange to test against: one process, with a clock and outcomes that you steer.",
-    footer = {
-        "",
-        "It serves REST, WebSockets and FIX on loopback, and keeps nothing. Scripts find address and key in",
-        ".gavel/demo.json, below the folder in which you start it.",
-        "docs/trading/sandbox-command.md has the routes that steer it."
-    })
+    description = "Run a test exchange in one process. You control its clock and what happens to orders.",
+    footer = {"",
+        "The sandbox serves REST, WebSockets and FIX on the loopback address, and saves no data. Scripts find its",
+        "address and an API key in .gavel/demo.json, below the folder in which you start it.",
+        "docs/trading/sandbox-command.md lists the HTTP routes that control it."})
 public final class SandboxCommand extends GavelCommand
 {
     private static final String MARKET_RESOURCE = "market.yaml";

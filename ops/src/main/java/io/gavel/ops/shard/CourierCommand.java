@@ -31,9 +31,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Runs a courier in the foreground, until it is asked to end. */
-@Command(name = "courier", description = "Copy reference data to a venue's shards, and carry funds between them.",
-    footer = {"", "It logs on as an operator, on connection " + CourierCommand.CONNECTION_ID + ", and stores nothing.",
-        "Several may run at once, each with its own --connection or --participant."})
+@Command(name = "courier",
+    description = "Run the process that copies settings and moves funds between a venue's clusters (shards).",
+    footer = {"",
+        "The courier logs on as an operator, on that operator's connection number " + CourierCommand.CONNECTION_ID +
+            ", and stores nothing.",
+        "Several couriers may run at once, if each has its own --connection or --participant."})
 public final class CourierCommand extends ServerCommand implements Monitored
     {
     static final int CONNECTION_ID = 11;

@@ -17,8 +17,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Moves an account's funds between shards by hand. */
-@Command(name = "fund", description = "Move an account's funds to another shard. Most orders do that by themselves.",
-    footer = {"", "It is for buy stops without a limit, raw orders, and traders whose client sees only shard 0."})
+@Command(name = "fund",
+    description = "Move an account's funds to another shard by hand. For most orders, the funds are moved " +
+        "automatically.",
+    footer = {"",
+        "You need this command for buy stop orders without a limit price, for orders that are sent through the SDK's",
+        "raw interface, and for traders whose program sees only shard 0."})
 final class FundCommand extends QueryCommand
     {
     @Parameters(index = "0", paramLabel = "ACCOUNT", description = AccountArgument.HELP)

@@ -15,8 +15,12 @@ import picocli.CommandLine.Parameters;
 import java.time.Duration;
 
 /** Chooses whether a shard that is cut off trades on. */
-@Command(name = "lease", description = "Set how long a shard trades without word from every other one.",
-    footer = {"", "A kill or a halt then holds everywhere within that time, but one shard's outage stops all."})
+@Command(name = "lease",
+    description = "Set the lease: how long a shard may go on trading while it has no news from one of the other " +
+        "shards.",
+    footer = {"",
+        "With a lease, a kill switch or a halt is in force on every shard within that time. The drawback is that",
+        "when one shard is down for longer, all shards stop trading."})
 final class LeaseCommand extends OperatorCommand
 {
     @Parameters(index = "0", paramLabel = "DURATION|off", converter = DurationOrOff.class,

@@ -18,8 +18,12 @@ import picocli.CommandLine.Mixin;
 import java.util.concurrent.CompletableFuture;
 
 /** Lifts the lease of one shard. It needs no other shard, and no courier. */
-@Command(name = "lift", description = "Let one shard trade although it may have missed a stop.",
-    footer = {"", "Its lease binds it again once it has heard from every other shard."})
+@Command(name = "lift",
+    description = "Let a shard that has lost contact with other shards trade again, although it may have missed a " +
+        "halt or a kill switch.",
+    footer = {"",
+        "The limit that ./gavel shard lease has set applies to this shard again once it has heard from every other",
+        "shard."})
 final class LiftCommand extends OperatorCommand
 {
     @Mixin

@@ -30,8 +30,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Lets restored shards trade again, and prints what accounts owe. */
-@Command(name = "reconcile", description = "Make restored shards agree with the others, and list the debts.",
-    footer = {"", "It repeats the transfers that a restore has lost. What an account can't pay becomes a debt."})
+@Command(name = "reconcile",
+    description = "After a shard was restored from a backup, make it agree with the other shards, and list what " +
+        "accounts owe as a result.",
+    footer = {"",
+        "The command repeats the transfers between shards that the restore has lost. If an account no longer has the",
+        "funds for one, the missing amount becomes the account's debt."})
 final class ReconcileCommand extends VenueCommand
     {
     @Mixin

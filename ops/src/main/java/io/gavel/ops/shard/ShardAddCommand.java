@@ -31,9 +31,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Makes an empty cluster a shard, and fills it with the venue's reference data. */
-@Command(name = "add", description = "Make an empty cluster the next shard, or tell the venue a shard's new members.",
-    footer = {"", "The cluster must know the password of the participant 'operator', who gives this command.",
-        "No asset can move until the shard is filled. From then on the venue needs ./gavel courier."})
+@Command(name = "add",
+    description = "Add an empty cluster of nodes to the venue as a new shard, or tell the venue that a shard's " +
+        "nodes have changed.",
+    footer = {"",
+        "Give this command as the participant 'operator', whose password the new cluster must know too. No asset can",
+        "move between shards until the new shard has its copy of the venue's settings. A venue with several shards",
+        "needs ./gavel courier to be running."})
 final class ShardAddCommand extends SetupCommand
     {
     @Parameters(arity = "0..1", paramLabel = "MEMBERS", description = "The cluster's nodes, as HOST:PORT,...")

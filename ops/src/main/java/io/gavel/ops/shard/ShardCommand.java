@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The commands for a venue of several clusters. */
-@Command(name = "shard", description = "Spread a venue's instruments over several clusters.",
+@Command(name = "shard", description = "Divide a venue's instruments among several clusters of nodes, called shards.",
     subcommands = {ShardAddCommand.class, ShardListCommand.class, ShardMoveCommand.class, ReconcileCommand.class,
         SettleCommand.class, FundCommand.class, LeaseCommand.class, LiftCommand.class})
 public final class ShardCommand extends CommandGroup

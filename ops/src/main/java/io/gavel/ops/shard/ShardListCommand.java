@@ -21,7 +21,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Prints the map, and the funds that are on no shard. */
-@Command(name = "list", description = "List the shards with their assets, and the funds in transit and debts.")
+@Command(name = "list",
+    description = "List the shards with their assets, the funds that are on their way between shards, and accounts' " +
+        "debts.")
 final class ShardListCommand extends QueryCommand
 {
     private static final int SYMBOLS_SHOWN = 6;

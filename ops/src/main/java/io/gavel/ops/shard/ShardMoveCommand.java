@@ -28,8 +28,10 @@ import java.util.Set;
 
 /** Gives an asset another home. The venue records each step, so the command goes on where an earlier one stopped. */
 @Command(name = "move", description = "Move an asset and its instruments to a shard, between trading days.",
-    footer = {"", "Their open orders are cancelled, and their trades so far can no longer be busted.",
-        "Symbols, last prices, collars and limits stay. After any failure, give the command again."})
+    footer = {"",
+        "The instruments' open orders are cancelled, and their earlier trades can no longer be reversed by ./gavel",
+        "bust. Their symbols, last prices, price collars and limits are kept. If the move fails, give the command",
+        "again."})
 final class ShardMoveCommand extends VenueCommand
     {
     private static final int NAMES_MAX = 1_000;

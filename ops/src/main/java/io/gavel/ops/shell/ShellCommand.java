@@ -9,7 +9,8 @@ import picocli.CommandLine.Command;
 import java.io.IOException;
 
 /** Takes commands one after the other in one JVM. */
-@Command(name = "shell", description = "Take commands at a prompt, with history and completion.",
+@Command(name = "shell",
+    description = "Open a prompt at which you type Gavel's commands, with history and tab completion.",
     footer = {
         "",
         "Tab completes, Ctrl-R searches the history, Ctrl-C ends a command, and exit or Ctrl-D ends the shell.",

@@ -12,8 +12,7 @@ import picocli.CommandLine.Parameters;
 /** Holds the nodes of a venue against their log and against each other. */
 @Command(
     name = "audit",
-    description = "Execute the log of stopped nodes again, and compare every recorded event of each of them, their " +
-        "logs, and the hashes of their snapshots.")
+    description = "Replay the logs of stopped nodes, and check that their logs, events and snapshots agree.")
 public final class AuditCommand extends GavelCommand
 {
     @Parameters(arity = "1..*", paramLabel = "DIR",

@@ -21,8 +21,7 @@ import picocli.CommandLine.Parameters;
 /** Shows what a snapshot holds. */
 @Command(
     name = "describe",
-    description = "Print what a snapshot of a stopped node holds as one JSON document: instruments, participants, " +
-        "accounts, balances, open orders, phases, limits and all else, and how many there are of each.")
+    description = "Print a stopped node's saved state (orders, accounts, limits and all else) as JSON.")
 public final class DescribeCommand extends GavelCommand
 {
     @Parameters(paramLabel = "DIR", description = "Data directory of a node (gavel.data.dir).")

@@ -16,8 +16,7 @@ import picocli.CommandLine.Parameters;
 /** Tells how two snapshots differ. */
 @Command(
     name = "diff",
-    description = "Compare two snapshots, of two stopped nodes or of one: how many rows of each section differ, and " +
-        "the first that does.")
+    description = "Compare two saved states (snapshots) of stopped nodes, and show where they differ.")
 public final class DiffCommand extends GavelCommand
 {
     @Parameters(index = "0", paramLabel = "DIR[@POSITION]",

@@ -24,8 +24,7 @@ import picocli.CommandLine.Parameters;
 /** Shows the replicated log. */
 @Command(
     name = "log",
-    description = "Print the log of a stopped node, one line for each command: position, time, participant, " +
-        "connection, client sequence, and the command with its fields.")
+    description = "Print the commands in a stopped node's log, one on each line, with time and sender.")
 public final class LogCommand extends GavelCommand
 {
     @Parameters(paramLabel = "DIR", description = "Data directory of a node (gavel.data.dir).")

@@ -28,8 +28,7 @@ import java.util.Optional;
 /** Lists the snapshots that nodes have. */
 @Command(
     name = "snapshots",
-    description = "List the snapshots of each node: log position, term, time, size, state hash, and whether it is " +
-        "whole.")
+    description = "List each node's snapshots (saved copies of its state), and say whether each is intact.")
 public final class SnapshotsCommand extends VenueCommand
 {
     @Mixin

@@ -23,8 +23,7 @@ import static java.util.function.Predicate.not;
 /** Reads all that stopped nodes have on disk, and finds out whether it is right. */
 @Command(
     name = "verify",
-    description = "Check every byte that stopped nodes have recorded, without changing it: each on its own, the " +
-        "log executed again.")
+    description = "Check the files of stopped nodes for damage, and replay their logs. Nothing is changed.")
 public final class VerifyCommand extends GavelCommand
 {
     @Parameters(arity = "1..*", paramLabel = "DIR",

@@ -105,7 +105,9 @@ abstract class AccountAdjustCommand extends SetupCommand
     }
 
     /** Moves out. */
-    @Command(name = "withdraw", description = "Withdraw what is not held for orders.")
+    @Command(name = "withdraw",
+        description = "Withdraw money or another asset from an account. What is set aside for open orders can't be " +
+            "withdrawn.")
     static final class Withdraw extends AccountAdjustCommand
     {
         Withdraw()

@@ -53,7 +53,7 @@ import java.util.Map;
 public final class AccountCommand extends CommandGroup
 {
     /** Shows one account. */
-    @Command(name = "show", description = "Show what an account has.")
+    @Command(name = "show", description = "Show an account's balances.")
     static final class Show extends VenueCommand
     {
         @Parameters(index = "0", arity = "0..1", paramLabel = "ACCOUNT", description =

@@ -25,7 +25,7 @@ import java.util.Map;
 /** What accounts have, and instruments trade. */
 @Command(
     name = "asset",
-    description = "Add, identify and list assets: money, shares and coins.",
+    description = "Add and list assets (currencies, shares and coins), and set their ids, such as an ISIN.",
     subcommands = {
         AssetCommand.Add.class,
         AssetCommand.Set.class,
@@ -82,7 +82,8 @@ public final class AssetCommand extends CommandGroup
     }
 
     /** Sets the outside id. */
-    @Command(name = "set", description = "Give an asset the id by which brokers know it at every venue.")
+    @Command(name = "set",
+        description = "Give an asset an id, such as its ISIN, by which brokers recognise it at every venue.")
     static final class Set extends ChangeCommand
     {
         @Parameters(index = "0", paramLabel = "SYMBOL", description = "The asset's symbol.")

@@ -64,7 +64,9 @@ public final class CorporateActionCommand extends CommandGroup
     }
 
     /** Splits an asset. */
-    @Command(name = "split", description = "Give each holder new shares for old ones, and cash for the fraction.")
+    @Command(name = "split",
+        description = "Split a share: give each holder new shares for the old ones, and cash for any fraction of a " +
+            "share.")
     static final class Split extends OfAsset
     {
         @Parameters(index = "1", paramLabel = "NEW:OLD", description = "Such as 3:2, or 1:10 for a reverse split.")
@@ -114,7 +116,8 @@ public final class CorporateActionCommand extends CommandGroup
     }
 
     /** Changes a symbol. */
-    @Command(name = "rename", description = "Give an asset another symbol, and the instruments named after it.")
+    @Command(name = "rename",
+        description = "Change an asset's symbol. The instruments that are named after the asset are renamed too.")
     static final class Rename extends OfAsset
     {
         @Parameters(index = "1", paramLabel = "SYMBOL", description = AssetCommand.SYMBOL)

@@ -18,7 +18,9 @@ import picocli.CommandLine.Command;
 import java.util.Map;
 
 /** Finds the accounts that have debts. */
-@Command(name = "debts", description = "List what accounts owe, as for reversed deposits that they had spent.")
+@Command(name = "debts",
+    description = "List what accounts owe the venue, for example because a deposit was reversed after the trader " +
+        "had spent it.")
 final class DebtsCommand extends QueryCommand
 {
     @Override

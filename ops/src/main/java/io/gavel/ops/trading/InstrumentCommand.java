@@ -43,7 +43,7 @@ public final class InstrumentCommand extends CommandGroup
 {
     /** Lists a new instrument. */
     @Command(name = "add", description =
-        "List an instrument: instrument add AAPL, instrument add BTC/USD --tick 10 --lot 0.001.")
+        "Add an instrument for trading: instrument add AAPL, instrument add BTC/USD --tick 10 --lot 0.001.")
     static final class Add extends SetupCommand
     {
         @Parameters(index = "0", paramLabel = "SYMBOL", description = AssetCommand.SYMBOL)

@@ -11,7 +11,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Cancels one order. */
-@Command(name = "cancel", description = "Cancel an order, by the venue's id or by the client's.")
+@Command(name = "cancel",
+    description = "Cancel an order. Name it by the id that the venue gave it, or by its client order id.")
 public final class OrderCancelCommand extends VenueCommand
 {
     @Parameters(index = "0", arity = "0..1", paramLabel = "ORDER_ID", description = "The venue's id.")

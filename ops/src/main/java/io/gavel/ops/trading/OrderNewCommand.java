@@ -29,7 +29,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Places one order, and tells what became of it at once. */
 @Command(name = "new", description =
-    "Place an order: with a price a limit order, with --stop a stop order, without either a market order.")
+    "Place an order. It is a limit order if you give a price, a stop order with --stop, and otherwise a market order.")
 public final class OrderNewCommand extends VenueCommand
 {
     @Parameters(index = "0", paramLabel = "SYMBOL", description = "The instrument to trade.")

@@ -44,7 +44,7 @@ import java.util.Map;
 /** Who may log on. */
 @Command(
     name = "participant",
-    description = "Add, list, disable and enable participants, and change their passwords, roles and terms.",
+    description = "Manage the participants: the traders, staff and programs that may log on to the venue.",
     subcommands = {
         ParticipantCommand.Add.class,
         ParticipantCommand.ListAll.class,
@@ -70,7 +70,9 @@ public final class ParticipantCommand extends CommandGroup
     }
 
     /** Lets somebody log on. */
-    @Command(name = "add", description = "Let somebody log on; the password is asked for, or read from standard input.")
+    @Command(name = "add",
+        description = "Add a participant, who can then log on. Its password is asked for, or read from standard " +
+            "input.")
     static final class Add extends VenueCommand
     {
         @Mixin
@@ -244,7 +246,9 @@ public final class ParticipantCommand extends CommandGroup
         }
     }
 
-    @Command(name = "require", description = "Reject a participant's new orders unless they have certain terms.")
+    @Command(name = "require",
+        description = "Choose which details a participant's new orders must include, such as the client or the " +
+            "decision maker. Orders without them are rejected.")
     static final class Require extends OnParticipant
     {
         @Parameters(index = "1..*", arity = "1..*", paramLabel = "TERM",
@@ -258,7 +262,9 @@ public final class ParticipantCommand extends CommandGroup
         }
     }
 
-    @Command(name = "terms", description = "List the participants that have an LEI or required terms.")
+    @Command(name = "terms",
+        description = "List the participants that have a legal entity identifier (LEI), or whose orders must " +
+            "include certain details.")
     static final class ListTerms extends QueryCommand
     {
         @Mixin

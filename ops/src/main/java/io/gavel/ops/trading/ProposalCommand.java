@@ -24,13 +24,15 @@ import java.util.List;
 /** The commands that wait for a second person. */
 @Command(
     name = "proposal",
-    description = "List, confirm and drop what waits for a second person.",
+    description = "List, confirm and drop proposals: commands of staff that wait for a second person.",
     subcommands = {ProposalCommand.ListAll.class, ProposalCommand.Confirm.class, ProposalCommand.Drop.class})
 public final class ProposalCommand extends CommandGroup
 {
     private static final String ID = "The proposal's id.";
 
-    @Command(name = "list", description = "List the proposals that your role may confirm.")
+    @Command(name = "list",
+        description = "List the commands that wait for a second person's confirmation, and that your role may " +
+            "confirm.")
     static final class ListAll extends QueryCommand
     {
         @Override
@@ -58,7 +60,9 @@ public final class ProposalCommand extends CommandGroup
         }
     }
 
-    @Command(name = "confirm", description = "Carry out what another person has proposed.")
+    @Command(name = "confirm",
+        description = "Confirm a command that another member of staff has proposed, so that the venue carries it " +
+            "out.")
     static final class Confirm extends OperatorCommand
     {
         @Parameters(index = "0", paramLabel = "ID", description = ID)
@@ -77,7 +81,9 @@ public final class ProposalCommand extends CommandGroup
         }
     }
 
-    @Command(name = "drop", description = "Take your own proposal back, or turn another person's down.")
+    @Command(name = "drop",
+        description = "Drop a command that waits for a second person's confirmation, whether you or somebody else " +
+            "proposed it.")
     static final class Drop extends ChangeCommand
     {
         @Parameters(index = "0", paramLabel = "ID", description = ID)
@@ -91,7 +97,9 @@ public final class ProposalCommand extends CommandGroup
     }
 
     /** Of the command {@code staff}. */
-    @Command(name = "two-person", description = "Demand two people for all that moves money or gives access.")
+    @Command(name = "two-person",
+        description = "Choose whether a second person must confirm each command of staff that moves money or gives " +
+            "access.")
     static final class Control extends ChangeCommand
     {
         @Parameters(index = "0", paramLabel = "on|off",

@@ -18,7 +18,8 @@ import java.util.List;
 
 /** Ends an account's debt. Both the commands of accounts and those of shards have it. */
 @Command(name = "settle",
-    description = "Pay what an account owes from its trader's funds or another's, or write it off.")
+    description = "Pay an account's debt to the venue, from its owner's funds or from another account, or write the " +
+        "debt off.")
 public final class SettleCommand extends OperatorCommand
 {
     @Parameters(index = "0", paramLabel = "ACCOUNT", description = AccountArgument.HELP)

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /** How operators and risk officers log on. */
 @Command(
     name = "staff",
-    description = "Demand a second factor or single sign-on of staff, and say who is exempt.",
+    description = "Set how staff log on, and whether sensitive commands need a second person's approval.",
     subcommands = {
         StaffCommand.ListAll.class, StaffCommand.Logon.class, StaffCommand.Demand.class, StaffCommand.ResetFactor.class,
         ProposalCommand.Control.class,
@@ -83,7 +83,9 @@ public final class StaffCommand extends CommandGroup
         }
     }
 
-    @Command(name = "logon", description = "Say how a participant logs on.")
+    @Command(name = "logon",
+        description = "Set how a participant must log on, for example as a person with a second factor, by single " +
+            "sign-on, or as a service.")
     static final class Logon extends ParticipantCommand.OnParticipant
     {
         @Parameters(index = "1", paramLabel = "KIND", description = "One of ${COMPLETION-CANDIDATES}.")
@@ -96,7 +98,8 @@ public final class StaffCommand extends CommandGroup
         }
     }
 
-    @Command(name = "demand", description = "Demand a second factor or single sign-on of all staff, or stop that.")
+    @Command(name = "demand",
+        description = "Choose whether all staff must log on with a second factor or by single sign-on.")
     static final class Demand extends ChangeCommand
     {
         @Parameters(index = "0", paramLabel = "on|off",
@@ -110,7 +113,9 @@ public final class StaffCommand extends CommandGroup
         }
     }
 
-    @Command(name = "reset-factor", description = "Let somebody who has lost a second factor enrol anew.")
+    @Command(name = "reset-factor",
+        description = "Reset the second factor of a member of staff who has lost it, so that they can register a " +
+            "new one.")
     static final class ResetFactor extends ParticipantCommand.OnParticipant
     {
         @Override

@@ -24,7 +24,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Tells an order's life from the recorded events. */
-@Command(name = "why", description = "Tell an order's whole life: who sent it, each change, the money that moved.")
+@Command(name = "why",
+    description = "Show an order's history: who sent it, each change to it, and the money that moved.")
 public final class WhyCommand extends VenueCommand
 {
     @Parameters(arity = "0..1", paramLabel = "ORDER", description = "The venue's id of the order, or the client's.")

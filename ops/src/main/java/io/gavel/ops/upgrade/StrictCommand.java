@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
 import java.io.IOException;
 
 /** Makes a venue strict, or takes that back. */
-@Command(name = "strict", description = "Refuse callers that do not prove who they are, or serve them again.")
+@Command(name = "strict",
+    description = "Choose whether the nodes refuse clients and gateways that don't prove who they are.")
 public final class StrictCommand extends ChangeCommand
 {
     enum Position

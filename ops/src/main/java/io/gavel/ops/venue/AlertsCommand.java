@@ -25,7 +25,9 @@ public final class AlertsCommand extends CommandGroup
 {
     @Command(name = "migrate", description =
         "Copy the alerts, triggers and contacts of a stopped gateway into PostgreSQL.",
-        footer = {"", "It copies all or nothing. The files stay, and the gateway no longer uses them."})
+        footer = {"",
+            "Either everything is copied or nothing is. The gateway's files stay on disk, but it no longer uses",
+            "them."})
     static final class MigrateCommand extends GavelCommand
         {
         @Option(names = "--data", required = true, paramLabel = "DIR", description = "The gateway's data directory.")

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Runs a gateway in the foreground, until it is asked to end. */
-@Command(name = "gateway", description = "Run one gateway in the foreground, from a configuration file.")
+@Command(name = "gateway", description = "Run one market data gateway in the foreground, from a configuration file.")
 public final class GatewayCommand extends GavelCommand
 {
     @Option(names = "--config", required = true, paramLabel = "FILE",

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Shows the book of one instrument, as the gateway has it. */
-@Command(name = "book", description = "Show a book from the gateway; with --live follow it.")
+@Command(name = "book", description = "Show an instrument's order book. With --live, keep showing it as it changes.")
 public final class BookCommand extends VenueCommand
 {
     private static final int DEPTH_MAX = 1000;

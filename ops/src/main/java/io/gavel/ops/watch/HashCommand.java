@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 
 /** Shows that the nodes hold the same state. */
-@Command(name = "hash", description = "Have every node hash its state at one log position, and compare.")
+@Command(name = "hash", description = "Check that all nodes have the same state, by comparing checksums of it.")
 public final class HashCommand extends VenueCommand
 {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

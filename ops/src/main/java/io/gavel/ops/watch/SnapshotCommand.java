@@ -21,7 +21,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Has the cluster take a snapshot, and checks that every node took it. */
-@Command(name = "snapshot", description = "Take a snapshot, and check that every node took it at one log position.")
+@Command(name = "snapshot",
+    description = "Have all nodes save their state to disk, and check that they did so at the same point.")
 public final class SnapshotCommand extends VenueCommand
 {
     @Mixin

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 /** Shows how every part of a venue is. */
 @Command(
     name = "status",
-    description = "Say how the venue is and what is safe to do next, and show every node and the gateways.")
+    description = "Show the health of the venue, its nodes and its gateways, and what is safe to do next.")
 public final class StatusCommand extends VenueCommand
 {
     @Option(names = "--watch",

@@ -24,7 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One live screen of a venue. It needs no logon, so it works without a quorum. */
-@Command(name = "top", description = "Watch nodes, rates, the time to an answer and the busiest markets on one screen.")
+@Command(name = "top",
+    description = "Watch the nodes, their load, response times and the busiest markets on one screen.")
 public final class TopCommand extends VenueCommand
 {
     @Mixin

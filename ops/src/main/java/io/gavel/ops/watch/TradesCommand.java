@@ -15,8 +15,8 @@ import java.time.Instant;
 import java.util.List;
 
 /** Exports what a gateway's history has of an instrument's trades, whichever database it is in. */
-@Command(name = "trades", description = "Write all trades of an instrument that the gateway has, newest first: as " +
-    "CSV, with --json one document on each line.")
+@Command(name = "trades",
+    description = "Print an instrument's trades from the market data gateway, newest first, as CSV or JSON.")
 public final class TradesCommand extends VenueCommand
 {
     private static final List<String> COLUMNS = List.of("matchId", "timeNs", "price", "quantity", "aggressorSide",

@@ -18,8 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Runs a maker with {@link AvellanedaStoikov}. A subclass says how to log on, and shows the result. */
-@Command(name = "maker", description = "Quote both sides of an instrument from the ITCH feed, by Avellaneda and " +
-    "Stoikov, until Ctrl-C.")
+@Command(name = "maker",
+    description = "Run a market maker that bids and offers in one instrument (Avellaneda-Stoikov model).")
 public abstract class MakerCommand implements Callable<Integer>
 {
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(100);

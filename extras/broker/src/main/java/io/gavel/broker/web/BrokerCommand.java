@@ -22,7 +22,8 @@ public final class BrokerCommand
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help and end.")
     private boolean isHelp;
 
-    @Command(name = "serve", description = "Serve the customers' page and REST, until Ctrl-C.")
+    @Command(name = "serve",
+        description = "Serve the retail broker's web page and REST API to its customers, until Ctrl-C.")
     static final class Serve implements Callable<Integer>
     {
         private static final int PORT_MAX = 65_535;

@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Tries the settings of single sign-on at their provider. */
-@Command(name = "check-provider", description = "Try the settings of single sign-on, and say what is missing.",
+@Command(name = "check-provider",
+    description = "Test the settings for single sign-on against your identity provider, and show what is missing.",
     footer = {"", "Run it at a terminal: you sign in with a browser, and paste the address that you reach. It needs " +
         "no venue and no console. The exit status is 1 unless it has seen every check pass."})
 public final class ProviderCheckCommand extends GavelCommand

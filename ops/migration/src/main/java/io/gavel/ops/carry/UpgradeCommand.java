@@ -21,11 +21,10 @@ import java.util.List;
 
 /** Makes a venue of this build from the files of release b0dbf227. */
 @Command(name = "upgrade", description = "Convert the data of a stopped venue that Gavel's earliest release wrote.",
-    footer = {
-        "",
-        "OLD is only read. NEW appears once its balances and books were found equal to OLD's. The files of later",
-        "releases need no conversion. docs/operating/upgrade.md has the steps."
-    })
+    footer = {"",
+        "The directory OLD is not changed. The directory NEW appears only once its balances and order books have",
+        "been found equal to those in OLD. The files of later releases need no conversion. docs/operating/upgrade.md",
+        "has the steps."})
 public final class UpgradeCommand extends GavelCommand
 {
     @Option(names = "--from", required = true, paramLabel = "OLD",

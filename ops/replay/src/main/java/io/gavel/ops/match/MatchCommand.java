@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "match",
     mixinStandardHelpOptions = true,
-    description = "Run the matching engine alone over an order flow file, or compare it with a naive one.",
+    description = "Run a file of orders through the matching engine alone, or check it against a simple one.",
     footer = {
         "",
         "The flow is CSV:    " + FlowCommand.HEADER,

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "replay-itch",
-    description = "Send a recorded morning (Nasdaq ITCH 5.0) through three nodes, and compare every fill and the book.")
+    description = "Replay recorded Nasdaq ITCH 5.0 data through three nodes, and check the fills and book.")
 public final class ReplayItchCommand extends GavelCommand
 {
     private static final List<String> VENUE_OPTIONS =

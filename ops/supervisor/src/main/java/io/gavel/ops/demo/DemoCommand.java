@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 /** Runs a whole exchange on this machine, with simulated traders, until Ctrl-C or for a time. */
 @Command(
     name = "demo",
-    description = "Run three nodes, both gateways, the reporter and simulated traders on this machine.",
+    description = "Run a demo exchange on this machine: three nodes, all services and simulated traders.",
     footer = {
         "",
         "A node or gateway that dies (try kill -9) is started again after a moment, and trading goes on.",

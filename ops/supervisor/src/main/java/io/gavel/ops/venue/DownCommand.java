@@ -16,7 +16,7 @@ import java.util.Optional;
 /** Ends the {@code up} or the demo of a folder on this machine. */
 @Command(
     name = "down",
-    description = "Stop the venue that up or demo runs on this machine, and wait until it has stopped.",
+    description = "Stop the venue that ./gavel up or demo runs on this machine, and wait until it is down.",
     footer = {
         "",
         "It does what Ctrl-C does in the terminal of up or demo: a venue keeps its data, and a demo deletes its own.",

@@ -31,7 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes a new venue into a folder. */
-@Command(name = "init", description = "Write a new venue into a folder, with its secrets and certificates.")
+@Command(name = "init",
+    description = "Create the folder of a new venue (an exchange), with its secrets and certificates.")
 public final class InitCommand extends GavelCommand
 {
     private static final List<Integer> NODE_COUNTS = List.of(1, 3, 5, 7);

@@ -24,8 +24,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Writes what a trading member's machine needs, from the files of a venue's folder. */
-@Command(name = "kit", description = "Write a folder for a trading member: the venue's addresses, the certificate " +
-    "to trust, and a first order to try.")
+@Command(name = "kit",
+    description = "Write a starter folder for a trading firm: addresses, certificate and a sample order.")
 public final class KitCommand extends GavelCommand
 {
     private static final String README = """

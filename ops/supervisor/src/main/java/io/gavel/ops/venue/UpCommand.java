@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** Runs the venue of a folder, until Ctrl-C or for a time. */
 @Command(
     name = "up",
-    description = "Run the venue in a folder that init wrote, and keep its data.",
+    description = "Run the venue whose folder ./gavel init has created. Its data is kept when it stops.",
     footer = {
         "",
         "A process that dies is started again. The first start applies the folder's market.yaml.",
