@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 
 /**
  * A command in a page's {@code console} block, with what the page says that it prints. A line {@code ...} there stands
- * for any lines but errors. Column widths, times, ports, hashes and the ids of orders may differ.
+ * for any lines but errors. Column widths, times, ports, hashes and the ids of orders may differ. A block below a line
+ * {@code <!-- save: FILE -->} is the command that writes it to that file.
  *
  * @param varies what else may differ: the pattern in a line {@code <!-- varies: PATTERN -->} above the block, or null.
  */
@@ -20,8 +21,9 @@ record Sample(String command, String output, String varies)
     static final Path DOCS = Path.of("..", "docs");
 
     private static final String ANY_LINES = "(?:(?!gavel[ :]|status \\d).*\n)*?";
-    private static final Pattern BLOCK =
-        Pattern.compile("(?m)^(?:<!-- varies: (.*) -->\n)?```console\n((?s).*?)^```");
+    private static final Pattern BLOCK = Pattern.compile(
+        "(?m)^(?:(?:<!-- varies: (?<varies>.*) -->\n)?```console|<!-- save: (?<file>.*) -->\n```\\w+)\n" +
+        "(?<text>(?s).*?)^```");
     private static final Pattern ALWAYS_VARIES = Pattern.compile(String.join("|",
         "\\d{4}-\\d\\d-\\d\\d(T[\\d:.]+Z)?", "(?<=127\\.0\\.0\\.1:)\\d+", "\\b[0-9a-f]{16,}\\b", "\\b\\d{10,}\\b",
         "(?<=order )\\d+"));
@@ -37,10 +39,16 @@ record Sample(String command, String output, String varies)
         final List<Sample> samples = new ArrayList<>();
         for (final Matcher block = BLOCK.matcher(text); block.find();)
         {
-            for (final String sample : block.group(2).substring("$ ".length()).split("(?m)^\\$ "))
+            final String lines = block.group("text");
+            if (block.group("file") != null)
             {
-                final String[] commandAndOutput = sample.split("\n", 2);
-                samples.add(new Sample(commandAndOutput[0], commandAndOutput[1], block.group(1)));
+                samples.add(new Sample("cat > " + block.group("file") + " <<'END'\n" + lines + "END", "", null));
+                continue;
+            }
+            for (final String sample : lines.substring("$ ".length()).split("(?m)^\\$ "))
+            {
+                final String[] commandAndOutput = sample.replaceAll("\\\\\n *", "").split("\n", 2);
+                samples.add(new Sample(commandAndOutput[0], commandAndOutput[1], block.group("varies")));
             }
         }
         return samples;

@@ -64,10 +64,11 @@ class SamplesTest
                 .source(sandbox.events()).commitInterval(Duration.ofMillis(10)).freeBytesMin(0)))
         {
             applyMarket(URI.create(gateways.url()));
-            reader.open("start.md");
-            reader.take("./gavel init");
-            reader.take("./gavel up");
-            reader.finishPage();
+            for (final Sample firstTrade : Sample.of("guide/orders.md").subList(0, 2))
+            {
+                reader.follow(firstTrade);
+            }
+            reader.run("./gavel key new");
 
             readReports();
 
@@ -92,8 +93,6 @@ class SamplesTest
         {
             applyMarket(URI.create(gateways.url()));
             reader.open("operating/funding.md");
-            final String printed = reader.follow(reader.take("./gavel funding withdraw"));
-            reader.replacements.put(" 4711 ", printed.replaceFirst("(?s)the withdrawal( \\d+ ).*", "$1"));
             reader.finishPage();
         }
     }
@@ -139,14 +138,11 @@ class SamplesTest
     {
         start(Sandbox.START);
         applyMarket(null);
-        reader.open("tutorial.md");
-        reader.take("./gavel init");
-        reader.take("./gavel up");
-        reader.take("./gavel status");
-        final Sample bot = reader.take("java ");
+        final Sample bot = reader.prepareBot();
 
         // The same program, but on the sandbox and without its pauses.
-        final Path source = Files.writeString(home.resolve("Bot.java"), WalkTest.bot()
+        final Path source = home.resolve("Bot.java");
+        Files.writeString(source, Files.readString(source)
             .replace("new GavelClient.Context()", "context").replace("System.out", "out")
             .replace("Thread.sleep(1_000);", "").replaceFirst("class Bot\n\\{",
             "$0 public static GavelClient.Context context; public static java.io.PrintStream out;"));
@@ -155,7 +151,7 @@ class SamplesTest
         try (URLClassLoader loader = new URLClassLoader(new URL[]{ home.toUri().toURL() }))
         {
             final Class<?> program = loader.loadClass("Bot");
-            program.getField("context").set(null, sandbox.context("alice"));
+            program.getField("context").set(null, sandbox.context("carol"));
             program.getField("out").set(null, new PrintStream(printed, true, StandardCharsets.UTF_8));
             program.getMethod("main", String[].class)
                 .invoke(null, (Object)new String[]{ venue.toString(), bot.command().replaceFirst(".* ", "") });

@@ -12,87 +12,50 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A newcomer's way through the manual on a venue of {@code init} and {@code up}, with each command as it is shown. */
+/** The operating pages whose samples need nodes, on a venue of {@code init} and {@code up}. */
 @Tag("slow")
 @Tag("long")
 class WalkTest
 {
-    private final List<Process> processes = new ArrayList<>();
-
     @TempDir
     private Path home;
     private Reader reader;
     private Process up;
 
-    /** The tutorial's program. */
-    static String bot() throws IOException
-    {
-        return Files.readString(Sample.DOCS.resolve("tutorial.md")).replaceFirst("(?s).*?```java\n(.*?)```.*", "$1");
-    }
-
     @AfterEach
-    void end() throws InterruptedException
+    void end()
     {
-        for (final Process process : processes)
-        {
-            stop(process);
-        }
         reader.close();
     }
 
     @Test
-    void shouldDoTheTutorialAndAddAFixMemberAndRestoreABackup() throws Exception
+    void shouldAddAFixMemberAndRestoreABackupAndRebuildANode() throws Exception
     {
         reader = new Reader(home, GavelClient::connect);
         final int port = FreePorts.blocks(4);
         reader.replacements.put(":9878", ":" + (port + 3));
-        reader.replacements.put("init " + home + "/venue", "init " + home + "/venue --port " + port);
-        reader.replacements.put("ops/target/lib/*", System.getProperty("java.class.path"));
+        reader.replacements.put("lib/*", System.getProperty("java.class.path"));
         reader.replacements.put("java --add", System.getProperty("java.home") + "/bin/java --add");
         writeLauncher();
+        reader.run("./gavel init ~/venue --port " + port);
+        up();
 
-        doTutorial();
         reader.open("operating/fix-member.md");
         reader.finishPage();
         restoreAndRebuild();
         watchAndForgetAConsumer();
     }
 
-    private void doTutorial() throws Exception
-    {
-        final List<Sample> ofStart = Sample.of("start.md");
-        reader.open("tutorial.md");
-        reader.check(ofStart.get(0), reader.follow(reader.take("./gavel init")));
-        up();
-        reader.check(reader.take("./gavel up"), log("up"));
-        reader.check(ofStart.get(1), log("up"));
-
-        Files.writeString(home.resolve("Bot.java"), bot());
-        final Sample bot = reader.take("java ");
-        final Process trading = start("bot", bot.command());
-        awaitLine("bot", " bought ");
-        reader.followUntil("./gavel hash");
-        awaitLine("up", "was killed by signal 9; starting it again");
-        assertTrue(trading.isAlive(), "the bot had ended before the kill");
-        assertTrue(trading.waitFor(10, TimeUnit.MINUTES));
-        reader.check(bot, log("bot"));
-        reader.finishPage();
-    }
-
     private void restoreAndRebuild() throws Exception
     {
         reader.open("operating/backup.md");
         reader.followUntil("mkdir");
-        stop(up);
+        Reader.stop(up);
         final String restored = reader.follow(reader.take("./gavel restore"));
         up();
         assertEquals(businessHash(restored), businessHash(reader.follow(reader.take("./gavel hash"))));
@@ -100,7 +63,7 @@ class WalkTest
 
         reader.open("operating/repair.md");
         reader.followUntil("./gavel rebuild-node");
-        awaitLine("up", "node1 stays down");
+        reader.awaitLine("up", "node1 stays down");
         reader.finishPage();
     }
 
@@ -108,12 +71,11 @@ class WalkTest
     {
         reader.open("operating/monitor.md");
         reader.followUntil("./gavel explain");
-        final Process trading = start("second-bot", Sample.of("tutorial.md").stream().map(Sample::command)
-            .filter(command -> command.startsWith("java ")).findFirst().orElseThrow());
-        awaitLine("second-bot", " bought ");
+        final Process trading = reader.start("bot", reader.prepareBot().command());
+        reader.awaitLine("bot", " bought ");
         reader.replacements.put("explain --for 30s", "explain --for 5s");
         reader.finishPage();
-        stop(trading);
+        Reader.stop(trading);
 
         reader.open("operating/retention.md");
         final Sample list = reader.take("./gavel consumer list");
@@ -142,31 +104,7 @@ class WalkTest
 
     private void up() throws IOException
     {
-        up = start("up", "./gavel up ~/venue");
-        awaitLine("up", "Ctrl-C ends it.");
-    }
-
-    /** As in a terminal of its own. */
-    private Process start(final String name, final String command) throws IOException
-    {
-        processes.add(reader.shell("exec " + command).redirectErrorStream(true)
-            .redirectOutput(home.resolve(name + ".log").toFile()).start());
-        return processes.get(processes.size() - 1);
-    }
-
-    private static void stop(final Process process) throws InterruptedException
-    {
-        process.destroy();
-        assertTrue(process.waitFor(1, TimeUnit.MINUTES));
-    }
-
-    private void awaitLine(final String name, final String text)
-    {
-        await().atMost(Reader.PATIENCE).untilAsserted(() -> assertTrue(log(name).contains(text), log(name)));
-    }
-
-    private String log(final String name) throws IOException
-    {
-        return Files.readString(home.resolve(name + ".log"));
+        up = reader.start("up", "./gavel up ~/venue");
+        reader.awaitLine("up", "Ctrl-C ends it.");
     }
 }
