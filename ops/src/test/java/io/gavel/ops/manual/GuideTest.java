@@ -142,7 +142,8 @@ class GuideTest
         final Sample demo = reader.take("./gavel demo");
         final Process terminal = reader.start("demo", demo.command());
         reader.awaitLine("demo", "Ctrl-C");
-        reader.check(demo, reader.log("demo"));
+        // Only a new JDK has this cache.
+        reader.check(demo, reader.log("demo").replaceFirst("gavel: making the ahead-of-time cache.*\n", ""));
         // The terminal's own process is nsenter, which passes no signal on.
         terminal.children().forEach(ProcessHandle::destroy);
         assertTrue(terminal.waitFor(2, TimeUnit.MINUTES));

@@ -36,9 +36,8 @@ final class Reader implements AutoCloseable
     static final Duration PATIENCE = Duration.ofMinutes(4);
 
     // They change nothing, and show what follows an action only after a moment.
-    private static final String ASKED_AGAIN = "(\\./gavel|ssh \\w+ gavel/gavel) " +
-        "(status|hash|trades|book|report|consumer list|purge .*--dry-run|doctor --go-live)\\b.*|" +
-        "ssh \\w+ (cat|grep) .*";
+    private static final String ASKED_AGAIN = ".*\\bssh \\S+ grep .*|\\./gavel " +
+        "(status|hash|trades|book|members list|report|consumer list|purge .*--dry-run|doctor --go-live)\\b.*";
     // An id that one command prints, and a later one takes.
     private static final Pattern ID = Pattern.compile("\\b(?:order|withdrawal|proposal|proposal confirm) (\\d+)");
     private static final int ID_DIGITS_MIN = 4;
@@ -148,7 +147,7 @@ final class Reader implements AutoCloseable
     Sample prepareBot() throws Exception
     {
         final Deque<Sample> steps = new ArrayDeque<>(Sample.of("guide/tutorial.md"));
-        while (!steps.element().command().startsWith("./gavel instrument add"))
+        while (!steps.element().command().startsWith("./gavel asset add"))
         {
             steps.remove();
         }
@@ -195,6 +194,8 @@ final class Reader implements AutoCloseable
         if (!sample.matches(shown(printed)))
         {
             faults.add("$ " + sample.command() + "\n" + shown(printed));
+            // A walk takes minutes, and its first fault says most.
+            System.out.println("differs from the manual: " + faults.get(faults.size() - 1));
         }
     }
 

@@ -54,6 +54,12 @@ record Sample(String command, String output, String varies)
         return samples;
     }
 
+    /** What is left of a page without its samples. */
+    static String without(final String text)
+    {
+        return BLOCK.matcher(text).replaceAll("");
+    }
+
     boolean matches(final String printed)
     {
         return masked(printed).matches(masked(output).lines()
