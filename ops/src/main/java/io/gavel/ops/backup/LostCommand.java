@@ -35,7 +35,7 @@ public final class LostCommand extends VenueCommand
 {
     @Option(names = "--from", split = ",", paramLabel = "DIR,...",
         description = "What has outlived the restore: a console's --data, a backup, or an old node's directory " +
-        "(default: the console's and the backup of the venue's folder).")
+        "(default: the consoles and backups that the venue's folder names, as far as they are on this machine).")
     private List<Path> sources = List.of();
 
     @Option(names = "--repeat", description = "Impose them again, and end the warning. It needs --why.")
@@ -43,6 +43,10 @@ public final class LostCommand extends VenueCommand
 
     @Option(names = "--except", split = ",", paramLabel = "N,...", description = "With --repeat: rows to leave out.")
     private List<Integer> exceptions = List.of();
+
+    @Option(names = "--no-source",
+        description = "With --repeat: end the warning although no console, backup or node has outlived the restore.")
+    private boolean hasNoSource;
 
     @Mixin
     private Reason reason;
@@ -53,6 +57,7 @@ public final class LostCommand extends VenueCommand
     public Integer call() throws IOException, InterruptedException
     {
         output.refuseIf(!repeats && !exceptions.isEmpty(), "--except belongs to --repeat");
+        output.refuseIf(!repeats && hasNoSource, "--no-source belongs to --repeat");
         if (repeats)
         {
             reason.check(output);
@@ -62,6 +67,12 @@ public final class LostCommand extends VenueCommand
         try (GavelClient client = venue.connectOperator(output))
         {
             final LostRestrictions found = find(client);
+            if (repeats && found.sources().isEmpty() && !hasNoSource)
+            {
+                throw new CommandFailure("nothing was read, so it is not known what the restore has lost: name a " +
+                    "console's --data, a backup or an old node's directory by --from. If none is left, ask your " +
+                    "staff what they did last, repeat that by hand, and give --no-source");
+            }
             final List<Restriction> lost = found.list();
             final Repetition repetition = new Repetition(client);
             exceptions.forEach(row -> output.checkRange("--except", row, 1, lost.size()));
@@ -114,7 +125,7 @@ public final class LostCommand extends VenueCommand
     private List<Path> sourcesOfFolder() throws IOException
     {
         final Optional<VenueFolder> folder = venue.source().map(file -> file.toAbsolutePath().getParent())
-            .map(VenueFolder::new).filter(VenueFolder::exists);
+            .map(VenueFolder::new);
 
         return folder.isEmpty() ? List.of() : folder.get().witnessDirectories();
     }

@@ -52,6 +52,7 @@ class LostCommandTest
             assertEquals(2, venue.run(lost + " --repeat --except 6 --why wrong").status());
             assertEquals(2, venue.run("lost --from " + dir).status());
             assertTrue(venue.ok("lost").contains("NOTHING WAS READ"));
+            assertTrue(venue.run("lost --repeat --why blind").err().contains("nothing was read"));
             venue.awaitStatus(WARNING);
 
             assertEquals(List.of("repeated", "left out", "repeated", "repeated", "repeated"),

@@ -82,6 +82,7 @@ class FolderBackupTest
         final Path old = dir.resolve("venue/c");
         write(old.resolve("data/reporter/ledger.db"), 7);
         write(old.resolve("data/console/audit.db"), 9);
+        assertTrue(new VenueFolder(dir.resolve("venue")).witnessDirectories().contains(dir.resolve("backup/c")));
         assertEquals(List.of(dir.resolve("backup/c")), BackupSetup.backupsOf(new VenueFolder(old)));
         assertEquals(List.of(), new FolderBackup(old, dir.resolve("backup/c"), () -> 0).round());
 

@@ -205,7 +205,7 @@ class UpCommandTest
         assertTrue(ok(reconcile + venue).contains("reconciled shards 0, 1"));
         assertTrue(Run.of(Run.words("order new BTC/USD sell 1 61000.0 --participant bob" + venue)).toString()
             .contains("MARKET_KILLED"));
-        assertTrue(ok("lost --repeat --why checked" + venue).contains("nothing to repeat"));
+        assertTrue(ok("lost --repeat --no-source --why checked" + venue).contains("nothing to repeat"));
         assertEquals("opened shards 0, 1", ok("open --why checked" + venue).strip());
 
         // It needs cash from shard 0, and so the new region's courier.

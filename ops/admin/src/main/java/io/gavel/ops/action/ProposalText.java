@@ -65,8 +65,9 @@ public final class ProposalText
     {
         final int templateId = new MessageHeaderDecoder().wrap(new UnsafeBuffer(proposal.command()), 0).templateId();
         final ObjectNode command = fields(proposal);
+        final String fields = described(command, command);
 
-        return printable(words(COMMANDS.name(templateId)) + ": " + described(command, command));
+        return printable(words(COMMANDS.name(templateId)) + (fields.isEmpty() ? "" : ": " + fields));
     }
 
     private static ObjectNode fields(final Proposal proposal)

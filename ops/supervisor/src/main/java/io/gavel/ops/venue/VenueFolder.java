@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -158,11 +159,18 @@ public record VenueFolder(Path path)
             .map(node -> path.resolve(node.option("--config"))).toList();
     }
 
-    /** Those of its consoles and backups, which may know what a restore has lost. */
+    /** Those of the consoles and backups of its machines, which may know what a restore has lost. */
     public List<Path> witnessDirectories() throws IOException
     {
-        return Stream.concat(directories(FolderProcess.CONSOLE, "--data").stream(),
-            directories(FolderProcess.BACKUP, "--dir").stream()).toList();
+        final List<Path> found = new ArrayList<>();
+        // A venue's file may also lie in any other folder, beside the folders of other venues.
+        final boolean isOfInit = exists() || Files.isDirectory(path.resolve(NewVenue.AUTHORITY));
+        for (final VenueFolder machine : isOfInit ? machines() : List.<VenueFolder>of())
+        {
+            found.addAll(machine.directories(FolderProcess.CONSOLE, "--data"));
+            found.addAll(machine.directories(FolderProcess.BACKUP, "--dir"));
+        }
+        return found;
     }
 
     /** What an option names in each process that runs a command. */
