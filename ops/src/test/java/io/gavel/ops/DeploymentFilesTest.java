@@ -16,7 +16,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -47,6 +50,19 @@ class DeploymentFilesTest
             command = command.replace("$" + parts[0], parts[1]);
         }
         assertParses(command);
+    }
+
+    @Test
+    void shouldExplainEachAlertInTheManual() throws IOException
+    {
+        assertEquals(alertsIn(Path.of("deploy/monitoring/alerts.yml"), "alert: (\\w+)"),
+            alertsIn(Path.of("../docs/operating/alerts.md"), "`(Gavel\\w+)`"));
+    }
+
+    private static Set<String> alertsIn(final Path file, final String pattern) throws IOException
+    {
+        return Pattern.compile(pattern).matcher(Files.readString(file)).results().map(found -> found.group(1))
+            .collect(Collectors.toCollection(TreeSet::new));
     }
 
     @Test
