@@ -98,7 +98,8 @@ function withDiagrams(file, text) {
 function navigation() {
   const table = changeLinks(linked(INDEX, page => page), link => join(dirname(INDEX), link));
   const topics = [...table.matchAll(/^\| ([^|]+) \| (\[.*) \|$/gm)].map(([, topic, links]) => ({
-    topic, entries: [...links.matchAll(/\[([^\]]+)\]\(([^)]+)\)/g)].map(([, title, page]) => ({ title, page })),
+    // A link to a section is left out, as MkDocs takes only whole pages.
+    topic, entries: [...links.matchAll(/\[([^\]]+)\]\(([^)#]+)\)/g)].map(([, title, page]) => ({ title, page })),
   }));
   const listed = new Set(['README.md', INDEX, ...topics.flatMap(({ entries }) => entries.map(({ page }) => page))]);
   const others = manual.filter(file => file.endsWith('.md') && !listed.has(file) && !read(file).startsWith('<!-- Moved'));
