@@ -67,11 +67,19 @@ public final class DoctorCommand extends VenueCommand
         final List<Finding> findings = new GoLive(venue, output, prometheus).findings();
         final long open = findings.size() - count(findings, Finding.Level.OK);
 
-        output.print(document(findings).put("ready", open == 0), text(findings) + (open == 0 ?
-            "ready to go live: all " + findings.size() + " checks have passed" :
-            "not ready: " + open + " of " + findings.size() + " checks have not passed. Mend them from the top, and " +
-            "run this again. The commands above, but for init and recover, need the same --venue as this one."));
+        output.print(document(findings).put("ready", open == 0), text(findings) + summary(open, findings.size()));
         return open == 0 ? 0 : Errors.FAILED;
+    }
+
+    private static String summary(final long open, final int checks)
+    {
+        if (open == 0)
+        {
+            return "ready to go live: all " + checks + " checks have passed";
+        }
+        return "not ready: " + open + " of " + checks + " checks " + (open == 1 ? "has" : "have") + " not passed. " +
+            "Mend them from the top, and run this again. The commands above, but for init and recover, need the " +
+            "same --venue as this one.";
     }
 
     private int checkMachine() throws IOException, InterruptedException

@@ -129,7 +129,7 @@ record GoLivePeople(GavelClient client, List<HostPlan> hosts)
     private List<String> setUpConsole()
     {
         return List.of(
-            "In the folder on " + consoleHost() + ", make two secrets: (umask 077; " +
+            "In the folder on " + consoleHost() + ", make two secrets unless they exist: (umask 077; set -C; " +
             "openssl rand -hex 16 >secrets/console.password; openssl rand -hex 32 >secrets/factor.key)",
             "With a copy of the first, which you delete afterwards: ./gavel participant add console " +
             "--role MARKET_DATA_READER --new-password-file console.password",
