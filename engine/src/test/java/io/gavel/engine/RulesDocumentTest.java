@@ -32,8 +32,8 @@ class RulesDocumentTest
 {
     private static final Path CONCEPTS = Path.of("../docs/concepts");
     private static final List<String> NAMES = List.of(
-        "orders.md", "stops.md", "parties.md", "trading-day.md", "balances.md", "payments.md", "risk.md", "roles.md",
-        "commands.md", "guarantees.md", "../operating/payments-after-a-restore.md");
+        "orders.md", "stops.md", "parties.md", "trading-day.md", "delisting.md", "balances.md", "payments.md",
+        "risk.md", "roles.md", "commands.md", "guarantees.md", "../operating/payments-after-a-restore.md");
     private static final Path SCRIPTS = Path.of("src/test/resources/golden");
 
     // They need more orders, levels, rows or shards than a script can have; BoundsTest and its like show them.
