@@ -1,8 +1,10 @@
 package io.gavel.chaos.drill;
 
+import io.gavel.suite.HostAddresses;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import java.util.concurrent.TimeUnit;
 
@@ -12,6 +14,7 @@ import java.util.concurrent.TimeUnit;
  */
 @Tag("slow")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@ExtendWith(HostAddresses.Changing.class)
 class DrillsTest
 {
     /** Two drills on one venue: the second check goes on where the first ended. */

@@ -6,10 +6,12 @@ import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;
+import io.gavel.suite.HostAddresses;
 import io.gavel.text.TextFile;
 import io.gavel.venue.Members;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Tag("slow")
+@ExtendWith(HostAddresses.Changing.class)
 class FailedDrillTest
 {
     private static final Duration PATIENCE = Duration.ofMinutes(3);

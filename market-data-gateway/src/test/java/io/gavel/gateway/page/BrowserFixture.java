@@ -1,8 +1,10 @@
 package io.gavel.gateway.page;
 
+import io.gavel.suite.HostAddresses;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -29,6 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** One browser for the tests of a class, and ways to look at its page. */
+@ExtendWith(HostAddresses.Steady.class)
 public abstract class BrowserFixture
 {
     // The browser goes on writing for a moment after it was told to quit.
