@@ -114,8 +114,13 @@ class GoLiveTest
         Files.writeString(list, Files.readString(list).replace(" --plain-too", ""));
         Files.createFile(host.resolve("data/processes.reload"));
 
-        await().atMost(PATIENCE).untilAsserted(() -> assertTrue(ok("status").contains("READY at https://")));
-        assertFalse(ok("status").contains("does not answer"));
+        // The check passes only once the new gateway has taken the old one's place.
+        await().atMost(PATIENCE).until(() -> !misses().contains("TLS"));
+        await().atMost(PATIENCE).untilAsserted(() ->
+        {
+            final String status = ok("status");
+            assertTrue(status.contains("READY at https://") && !status.contains("does not answer"), status);
+        });
         ok("key new --for alice");
         assertTrue(KeyChanges.sealingKey(VenueFile.read(host.resolve(VenueFile.NAME))).isPresent());
     }
