@@ -36,8 +36,11 @@ final class OrderFilter
     @Override
     public String toString()
     {
-        return "all " + (side == null ? "" : side + " ") + "orders for " +
-            (symbol == null ? "every instrument" : symbol) + (account.isGiven() ? " in account " + account : "");
+        final String orders = side == null ? "orders" : side + " orders";
+        final String instruments = symbol == null ? "every instrument" : symbol;
+        final String inAccount = account.isGiven() ? " in account " + account : "";
+
+        return "all " + orders + " for " + instruments + inAccount;
     }
 
     ObjectNode document(final Output output, final long accountId)
