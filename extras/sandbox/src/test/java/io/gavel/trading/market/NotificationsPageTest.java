@@ -18,8 +18,11 @@ import org.openqa.selenium.WebElement;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.awaitility.Awaitility.await;
+import static org.awaitility.pollinterval.FibonacciPollInterval.fibonacci;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -52,9 +55,12 @@ class NotificationsPageTest extends BrowserFixture
         const [method, path, body] = arguments;
         return import('/js/trading/api.js')
             .then(({Api}) => new Api(JSON.parse(sessionStorage.getItem('gavel.apiKey'))).send(method, path, body));""";
-    private static final String SHOWN = """
+    private static final String TAKE_SHOWN = """
         return navigator.serviceWorker.getRegistration('/v1/notifier/').then(worker => worker.getNotifications())
-            .then(all => all.map(each => [each.tag, each.title, each.body].join('|')));""";
+            .then(all => {
+                all.forEach(each => each.close());
+                return all.map(each => [each.tag, each.title, each.body].join('|')).sort();
+            });""";
     private static final String HOSTILE = "<img src=x onerror=alert(1)><a href=//evil.invalid>click</a>";
 
     private static Sandbox sandbox;
@@ -121,12 +127,9 @@ class NotificationsPageTest extends BrowserFixture
         assertTrue(find(mail + "p").getText().startsWith(push.get("text").toString()), text(mail));
         picture("notifications", 390, 1440);
 
-        deliver(url, push.get("payload"));
-        deliver(url, push.get("payload"));
-        deliver(url, "no JSON");
-        until(Set.of(push.get("id") + "|Gavel sandbox|" + push.get("text"),
-            "|" + url.substring("http://".length()) + "|no JSON"),
-            () -> Set.of(((List<?>)browser().executeScript(SHOWN)).toArray()));
+        assertPushesShow(url, List.of(push.get("payload"), push.get("payload"), "no JSON"), List.of(
+            push.get("id") + "|Gavel sandbox|" + push.get("text"),
+            "|" + url.substring("http://".length()) + "|no JSON"));
 
         find(".notifier-push li button").click();
         until(0, () -> displayed(".notifier-push li"));
@@ -283,6 +286,23 @@ class NotificationsPageTest extends BrowserFixture
         until(answer, () -> text("p"));
         browser().close();
         browser().switchTo().window(market);
+    }
+
+    /**
+     * Asked for its notifications, Chromium deletes those that it has stored but not displayed yet. So each look that
+     * comes too early is followed by new pushes, and by a longer pause.
+     */
+    private static void assertPushesShow(final String origin, final List<Object> payloads, final List<String> expected)
+    {
+        await().atMost(1, MINUTES).pollDelay(0, SECONDS).pollInterval(fibonacci(SECONDS)).untilAsserted(() ->
+        {
+            final Object shown = browser().executeScript(TAKE_SHOWN);
+            if (!expected.equals(shown))
+            {
+                payloads.forEach(payload -> deliver(origin, payload));
+            }
+            assertEquals(expected, shown);
+        });
     }
 
     /** Hands a push to the service worker. It is the first of a new profile, which has the id 0. */
