@@ -1,16 +1,12 @@
 package io.gavel.cluster;
 
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.cluster.backup.Backup;
 import io.gavel.cluster.backup.BackupContext;
 import io.gavel.cluster.backup.Restore;
 import io.gavel.cluster.backup.RestoreResult;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.storage.ArchiveCheck;
+import io.gavel.cluster.storage.FaultException;
 import io.gavel.cluster.storage.LogAudit;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.NodeStorage;
@@ -18,13 +14,6 @@ import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +21,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A backup holds one history, whether the venue goes back or the backup's own machine loses power. */
 @Tag("slow")
@@ -242,7 +245,9 @@ class BackupHistoryTest
         cluster.stop(0);
         cluster.start(cluster.context(0).set(NodeSetting.RETENTION, "on").set(NodeSetting.LOG_KEEP_SIZE, "1m")
             .set(NodeSetting.EVENTS_KEEP_SIZE, "1m").conclude());
-        await().atMost(Duration.ofMinutes(2)).pollInSameThread().ignoreException(StorageException.class).until(() ->
+        // The node is running, so a reading of its files may catch them in the middle of a change.
+        final Predicate<Throwable> isMidWrite = (e) -> e instanceof StorageException || e instanceof FaultException;
+        await().atMost(Duration.ofMinutes(2)).pollInSameThread().ignoreExceptionsMatching(isMidWrite).until(() ->
         {
             trade(100);
             snapshot();
