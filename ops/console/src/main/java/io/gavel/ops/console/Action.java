@@ -26,7 +26,8 @@ record Action(String name, String title, Role role, List<Field> fields, @JsonIgn
     static final Set<String> MOVING_MONEY_OR_GIVING_ACCESS = Set.of("approve-withdrawal", "end-staffs-wait", "pay-debt",
         "write-off-debt", "dividend", "split", "bust", "correct", "password", "role", "enable", "strict-off",
         "reset-factor", "add-trader", "add-key", "add-custodian", "deposit", "take-withdrawal", "complete-withdrawal",
-        "funding-terms", "set-fees", "fee-account", "confirm-proposal", "two-person-on", "two-person-off");
+        "funding-terms", "set-fees", "remove-fees", "fee-account", "confirm-proposal", "two-person-on",
+        "two-person-off");
 
     /** Checks the arguments and looks at the venue. It changes nothing. */
     interface Planner
