@@ -21,10 +21,10 @@ import java.util.Optional;
     description = "Move an account's funds to another shard by hand. For most orders, the funds are moved " +
         "automatically.",
     footer = {"",
-        "You need this command for buy stop orders without a limit price, for orders that are sent through the SDK's",
-        "raw interface, and for traders whose program sees only shard 0."})
+        "You need this command for orders that are sent through the SDK's raw interface, and for traders whose",
+        "program sees only shard 0."})
 final class FundCommand extends QueryCommand
-    {
+{
     @Parameters(index = "0", paramLabel = "ACCOUNT", description = AccountArgument.HELP)
     private AccountArgument account;
 
