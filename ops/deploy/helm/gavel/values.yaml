@@ -141,6 +141,9 @@ reporter:
 # Only a venue with shards has them.
 couriers:
   replicas: 2
+  # A Secret whose key "password" has the password of the participant courier, as which they then log on.
+  # Two-person control requires that. Without one, they log on as operator.
+  secret: ""
   heap: 256m
   shm: 2Gi
   resources:

@@ -44,12 +44,18 @@
 
 {{- if gt (int (include "gavel.shards" .)) 1 }}
 {{- $values := required "shards need the values of couriers: upgrade with --reset-then-reuse-values" .Values.couriers }}
+{{- $logon := list "--password-file" "/etc/gavel/operator.password" }}
+{{- $password := dict "secrets" (dict "operator.password" "operator.password") }}
+{{- with $values.secret }}
+{{- $logon = list "--participant" "courier" "--password-file" "/etc/courier/password" }}
+{{- $password = dict "mounts" (dict "/etc/courier" .) }}
+{{- end }}
 ---
-# All log on as the operator, each on a connection of its own.
+# All have the same logon, and each a connection of its own.
 {{ include "gavel.server" (merge (dict "component" "courier" "values" $values "replicas" $values.replicas "hasBudget" true
   "script" "exec gavel \"$@\" --connection $((8 + ${HOSTNAME##*-}))"
-  "args" (concat (list "courier" "--password-file" "/etc/gavel/operator.password") $metrics (list "9107"))
-  "secrets" (dict "operator.password" "operator.password") "ports" (dict "metrics" 9107)) $common) }}
+  "args" (concat (list "courier") $logon $metrics (list "9107"))
+  "ports" (dict "metrics" 9107)) $password $common) }}
 {{- end }}
 
 {{- if .Values.backup.enabled }}

@@ -146,6 +146,17 @@ class ChartTest
     }
 
     @Test
+    void shouldGiveTheCouriersTheirOwnLogonInsteadOfTheOperators() throws IOException, InterruptedException
+    {
+        final Map<String, JsonNode> objects = render("shards=2", "couriers.secret=of-couriers");
+
+        final String couriers = objects.get("StatefulSet v-courier").toString();
+        assertEquals(List.of("courier", "--participant", "courier", "--password-file", "/etc/courier/password"),
+            arguments(objects, "courier").subList(0, 5));
+        assertTrue(couriers.contains("of-couriers") && !couriers.contains("operator.password"), couriers);
+    }
+
+    @Test
     void shouldGiveTheNotifierToBothGatewaysAndTheConsole() throws IOException, InterruptedException
     {
         final Map<String, JsonNode> objects =
