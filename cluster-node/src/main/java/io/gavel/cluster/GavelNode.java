@@ -159,6 +159,10 @@ public final class GavelNode implements AutoCloseable
         powerCuts.repair();
         final CredentialDirectory credentials =
             new CredentialDirectory(context.operatorVerifier(), context.nodeKeys(), context.followerKeys());
+        if (null != context.fillVerifier())
+        {
+            credentials.awaitFilling(context.fillVerifier());
+        }
         final Supplier<VenueState> emptyStates =
             () -> new VenueState(credentials, figures, build.behaviourVersionMax());
         final VenueState state = emptyStates.get();

@@ -416,6 +416,10 @@ final class MatchingService implements NodeService
             checkRecording();
             figures.sessions(cluster.clientSessions().size());
             figures.tables().look(exchange.venue());
+            if (exchange.venue().shards().isSharded() && exchange.venue().shards().copies.cursor() >= 0)
+            {
+                output.onFilled();
+            }
             if (catchUp.isDone())
             {
                 figures.tables().sample(System.nanoTime());

@@ -141,6 +141,12 @@ final class ServiceOutput implements EngineOutput
         directory.complete();
     }
 
+    /** The cluster has all of its venue's reference data. */
+    void onFilled()
+    {
+        directory.onFilled();
+    }
+
     private void learn(final ParticipantCredential credential)
     {
         directory.learn(credential, participants.get());

@@ -24,8 +24,9 @@ import java.util.Set;
 public final class NodeContext
 {
     private static final int KEY_EDITS_OF_A_SLIP = 2;
-    private static final Set<NodeSetting> SECRETS = Set.of(NodeSetting.OPERATOR_VERIFIER, NodeSetting.NODE_KEY,
-        NodeSetting.ACCEPTED_NODE_KEY, NodeSetting.FOLLOWER_KEY, NodeSetting.PREVIOUS_FOLLOWER_KEY);
+    private static final Set<NodeSetting> SECRETS = Set.of(NodeSetting.OPERATOR_VERIFIER, NodeSetting.FILL_VERIFIER,
+        NodeSetting.NODE_KEY, NodeSetting.ACCEPTED_NODE_KEY, NodeSetting.FOLLOWER_KEY,
+        NodeSetting.PREVIOUS_FOLLOWER_KEY);
 
     private final Map<NodeSetting, String> given = new EnumMap<>(NodeSetting.class);
     private NodeProfile profile;
@@ -40,6 +41,7 @@ public final class NodeContext
     private boolean allowsIpc;
     private boolean hasStatusOnAllAddresses;
     private ScramSha256.Verifier operatorVerifier;
+    private ScramSha256.Verifier fillVerifier;
     private NodeKeys nodeKeys;
     private FollowerKeys followerKeys;
     private NodeTimeouts timeouts;
@@ -131,9 +133,8 @@ public final class NodeContext
         profile = NodeProfile.SMALL;
         profile = text(NodeSetting.PROFILE).oneOf(NodeProfile.class);
         concludeMembers();
-        operatorVerifier = Settings.parsed(
-            () -> ScramSha256.Verifier.parse(text(NodeSetting.OPERATOR_VERIFIER).text()),
-            e -> new ConfigurationException(NodeSetting.OPERATOR_VERIFIER.key() + ": " + e.getMessage(), e));
+        operatorVerifier = verifier(NodeSetting.OPERATOR_VERIFIER);
+        fillVerifier = text(NodeSetting.FILL_VERIFIER).text().isEmpty() ? null : verifier(NodeSetting.FILL_VERIFIER);
         nodeKeys = new NodeKeys(
             operatorVerifier, key(NodeSetting.NODE_KEY, "node"), key(NodeSetting.ACCEPTED_NODE_KEY, "node"));
         followerKeys = new FollowerKeys(operatorVerifier, key(NodeSetting.FOLLOWER_KEY, "follower"),
@@ -322,6 +323,18 @@ public final class NodeContext
     public ScramSha256.Verifier operatorVerifier()
     {
         return operatorVerifier;
+    }
+
+    /** Null where the node has none. */
+    public ScramSha256.Verifier fillVerifier()
+    {
+        return fillVerifier;
+    }
+
+    private ScramSha256.Verifier verifier(final NodeSetting setting)
+    {
+        return Settings.parsed(() -> ScramSha256.Verifier.parse(text(setting).text()),
+            e -> new ConfigurationException(setting.key() + ": " + e.getMessage(), e));
     }
 
     public NodeKeys nodeKeys()

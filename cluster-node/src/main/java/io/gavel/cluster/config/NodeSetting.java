@@ -39,6 +39,9 @@ public enum NodeSetting
     /** Checks the first operator's password until that is changed. All nodes need the same one. */
     OPERATOR_VERIFIER("gavel.operator.verifier", "SCRAM-SHA-256$iterations:salt$storedKey:serverKey", null, null),
 
+    /** On a new shard's nodes: checks the only password that logs on there until the shard is filled. */
+    FILL_VERIFIER("gavel.fill.verifier", "SCRAM-SHA-256$iterations:salt$storedKey:serverKey", "", ""),
+
     /** Lets the nodes log on to each other. All nodes need the same one. By default it is taken from the verifier. */
     NODE_KEY("gavel.node.key", "64 hexadecimal digits", "", ""),
 

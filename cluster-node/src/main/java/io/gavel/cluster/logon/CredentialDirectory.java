@@ -29,6 +29,8 @@ public final class CredentialDirectory
     private final FollowerKeys followerKeys;
     private final NodeKeys nodeKeys;
     private volatile boolean isComplete;
+    // While it is set, nobody else may log on.
+    private volatile Entry filler;
 
     private record Entry(ParticipantCredential credential, Role role, List<Secret> secrets, LogonKind kind)
     {
@@ -61,9 +63,40 @@ public final class CredentialDirectory
     {
         this.followerKeys = followerKeys;
         this.nodeKeys = nodeKeys;
-        operator = new ParticipantCredential(Limits.FIRST_OPERATOR_ID, Limits.FIRST_OPERATOR_NAME,
-            verifier.iterations(), verifier.salt(), verifier.storedKey(), verifier.serverKey());
+        operator = firstOperator(verifier);
         put(operator, Role.OPERATOR);
+    }
+
+    private static ParticipantCredential firstOperator(final ScramSha256.Verifier verifier)
+    {
+        return new ParticipantCredential(Limits.FIRST_OPERATOR_ID, Limits.FIRST_OPERATOR_NAME,
+            verifier.iterations(), verifier.salt(), verifier.storedKey(), verifier.serverKey());
+    }
+
+    /**
+     * Lets only the first operator in, and only by this verifier, until {@link #onFilled}. A cluster believes whatever
+     * it is filled with, and learns of two-person control only on the way. So no password of staff may work meanwhile.
+     */
+    public void awaitFilling(final ScramSha256.Verifier verifier)
+    {
+        final ParticipantCredential credential = firstOperator(verifier);
+        filler = new Entry(credential, Role.OPERATOR, password(credential), LogonKind.PERSON);
+    }
+
+    /** The cluster has all of its venue's reference data. */
+    public void onFilled()
+    {
+        filler = null;
+    }
+
+    private Entry entry(final int participantId)
+    {
+        final Entry only = filler;
+        if (null == only)
+        {
+            return byId.get(participantId);
+        }
+        return Limits.FIRST_OPERATOR_ID == participantId ? only : null;
     }
 
     /**
@@ -116,7 +149,7 @@ public final class CredentialDirectory
     /** The password or pass that lets a participant log on now, and whose stored key passes a test; else null. */
     public Secret secret(final int participantId, final Predicate<byte[]> isProved)
     {
-        final Entry entry = byId.get(participantId);
+        final Entry entry = entry(participantId);
         for (final Secret each : null == entry ? List.<Secret>of() : entry.secrets)
         {
             if (isProved.test(each.storedKey))
@@ -136,7 +169,7 @@ public final class CredentialDirectory
     /** The role for calls that leave nothing in the log. Null for an emergency logon, as they would raise no alert. */
     public Role unloggedRoleOf(final int participantId)
     {
-        final Entry entry = byId.get(participantId);
+        final Entry entry = entry(participantId);
         return null == entry || LogonKind.EMERGENCY == entry.kind ? null : entry.role;
     }
 
@@ -164,21 +197,21 @@ public final class CredentialDirectory
     /** Null where nobody who may log on has the id. */
     public ParticipantCredential find(final int participantId)
     {
-        final Entry entry = byId.get(participantId);
+        final Entry entry = entry(participantId);
         return null == entry ? null : entry.credential;
     }
 
     /** Null where nobody who may log on has the id. */
     public Role roleOf(final int participantId)
     {
-        final Entry entry = byId.get(participantId);
+        final Entry entry = entry(participantId);
         return null == entry ? null : entry.role;
     }
 
     /** The role whose kept places a session may take. Staff who need passes can't come in without their console. */
     Role placeOf(final int participantId)
     {
-        final Entry entry = byId.get(participantId);
+        final Entry entry = entry(participantId);
         return null != entry && LogonKind.CONSOLE == entry.kind ? Role.OPERATOR : roleOf(participantId);
     }
 

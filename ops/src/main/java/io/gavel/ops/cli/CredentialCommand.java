@@ -23,7 +23,9 @@ import java.util.Properties;
     description = "Print the salted hash of a password, for a node's setting gavel.operator.verifier.")
 public final class CredentialCommand extends GavelCommand
 {
-    @Parameters(index = "0", paramLabel = "NAME", description = "Whose password it is, for the prompt.")
+    @Parameters(index = "0", paramLabel = "NAME",
+        description = "Whose password it is, for the prompt. With the NAME fill, the printed setting is a new " +
+        "shard's gavel.fill.verifier.")
     private String name;
 
     @Option(names = "--new-password-file", paramLabel = "FILE",
@@ -56,8 +58,8 @@ public final class CredentialCommand extends GavelCommand
         final char[] password = Secrets.newPassword(newPasswordFile, name, output);
         final String verifier = Secrets.verifier(password).format();
         Arrays.fill(password, '\0');
-        output.print(Output.object().put("name", name).put("verifier", verifier),
-            "gavel.operator.verifier=" + verifier);
+        final NodeSetting setting = "fill".equals(name) ? NodeSetting.FILL_VERIFIER : NodeSetting.OPERATOR_VERIFIER;
+        output.print(Output.object().put("name", name).put("verifier", verifier), setting.key() + "=" + verifier);
         return 0;
     }
 

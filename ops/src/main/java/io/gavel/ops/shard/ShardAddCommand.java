@@ -10,7 +10,9 @@ import io.gavel.ops.action.SmallLimits;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
+import io.gavel.ops.cli.FillLogons;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.SetupCommand;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueOptions;
@@ -26,6 +28,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +42,7 @@ import java.util.concurrent.CompletableFuture;
         "move between shards until the new shard has its copy of the venue's settings. A venue with several shards",
         "needs ./gavel courier to be running."})
 final class ShardAddCommand extends SetupCommand
-    {
+{
     @Parameters(arity = "0..1", paramLabel = "MEMBERS", description = "The cluster's nodes, as HOST:PORT,...")
     private String members;
 
@@ -51,18 +54,25 @@ final class ShardAddCommand extends SetupCommand
     @Option(names = "--cancel", description = "Take back the shard that is not filled yet.")
     private boolean isCancel;
 
+    @Option(names = "--fill-password-file", paramLabel = "FILE",
+        description = "A file with the password whose verifier the new cluster's nodes have as gavel.fill.verifier. " +
+        "Two-person control requires it.")
+    private Path fillPasswordFile;
+
     @Mixin
     private Timeout timeout;
 
     private long venueId;
     private int behaviour;
     private boolean isEmpty;
+    private boolean takesStaffPassword;
     private ForgottenShards forgotten;
 
     @Override
     protected void check() throws IOException
     {
         output.refuseIf(isCancel == (members != null), "give either MEMBERS or --cancel");
+        output.refuseIf(isCancel && fillPasswordFile != null, "--fill-password-file has no use with --cancel");
         output.checkRange("--slot-ranges", slotRanges, 1, ShardMap.SHARDS_MAX - 1);
         if (!isCancel)
         {
@@ -72,10 +82,40 @@ final class ShardAddCommand extends SetupCommand
         }
     }
 
+    @Override
+    protected GavelClient connect() throws IOException
+    {
+        if (fillPasswordFile == null)
+        {
+            return super.connect();
+        }
+        final FillLogons logons = new FillLogons();
+        logons.add(members, Secrets.fromFile(fillPasswordFile));
+        return venue.connectOperator(output, logons);
+    }
+
+    private GavelClient connectCluster() throws IOException
+    {
+        try
+        {
+            final GavelClient cluster = venue.connectCluster(output, members);
+            takesStaffPassword = true;
+            return cluster;
+        }
+        catch (final LogonRefusedException refusal)
+        {
+            if (fillPasswordFile == null)
+            {
+                throw refusal;
+            }
+            return venue.connectCluster(output, members, Secrets.fromFile(fillPasswordFile));
+        }
+    }
+
     // Before the logon to the venue: if the cluster is a shard already, this session would end that one.
     private void askCluster() throws IOException
     {
-        try (GavelClient cluster = venue.connectCluster(output, members))
+        try (GavelClient cluster = connectCluster())
         {
             if (cluster.behaviourVersion() < Behaviour.NINTH)
             {
@@ -92,8 +132,8 @@ final class ShardAddCommand extends SetupCommand
         catch (final LogonRefusedException e)
         {
             throw new CommandFailure("the cluster at " + members + " refuses " + venue.operatorName(output) + ": " +
-                "give " +
-                "this command as 'operator', and start its nodes with the verifier of that password", e);
+                "give this command as 'operator', and start its nodes with the verifier of that password. If they " +
+                "have a gavel.fill.verifier, give its password by --fill-password-file", e);
         }
         catch (final InterruptedException e)
         {
@@ -132,24 +172,37 @@ final class ShardAddCommand extends SetupCommand
         if (known.isEmpty() && !isEmpty)
         {
             throw new CommandFailure("the cluster at " + members + " has participants, accounts or assets of its " +
-                "own: " +
-                "only an empty one can become a shard");
+                "own: only an empty one can become a shard");
         }
         if (joining.isPresent() && !joining.equals(known))
         {
             throw new CommandFailure("shard " + joining.get().shardId() + " is not filled yet: repeat ./gavel shard " +
-                "add " +
-                joining.get().members() + ", or take it back by --cancel");
+                "add " + joining.get().members() + ", or take it back by --cancel");
         }
-        if (known.isEmpty() && ProposalChanges.isControlOn(client))
+        if (known.isEmpty())
         {
-            ProposalChanges.requireCourier(client);
+            checkLogons(client);
         }
         if (known.isEmpty() && client.behaviourVersion() >= Feature.SHARED_LIMITS.behaviour())
         {
             new SmallLimits(client.shards().placement().map().count() + 1).tell(client, output);
         }
         add(client, operator, known);
+    }
+
+    private void checkLogons(final GavelClient client) throws InterruptedException
+    {
+        final boolean isControlOn = ProposalChanges.isControlOn(client);
+        if (isControlOn)
+        {
+            ProposalChanges.requireCourier(client);
+        }
+        if (takesStaffPassword && (isControlOn || fillPasswordFile != null))
+        {
+            throw new CommandFailure("the cluster at " + members + " takes the operator's password, so one person " +
+                "could fill it with false data. Start it with empty directories and a gavel.fill.verifier, and give " +
+                "--fill-password-file: see docs/shards/two-person-control.md#add-a-shard");
+        }
     }
 
     // A new shard would take the id of a forgotten one, and its line in the venue's file.

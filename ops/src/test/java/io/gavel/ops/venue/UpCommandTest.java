@@ -1,5 +1,7 @@
 package io.gavel.ops.venue;
 
+import io.gavel.client.GavelClient;
+import io.gavel.client.LogonRefusedException;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.Run;
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Tag("slow")
@@ -160,6 +163,10 @@ class UpCommandTest
         ok("init \"" + folder + "\" --shards 3");
         up(folder);
         final String proposal = log().replaceFirst("(?s).*(proposal confirm \\d+).*", "$1");
+        final VenueFile third = VenueFile.read(new VenueFolder(folder).shard(2).venueFile());
+        final String operatorPassword = VenueFile.read(folder.resolve(VenueFile.NAME)).passwords().get("operator");
+        final GavelClient.Context forger = FirstStart.operator(third, operatorPassword.toCharArray());
+        assertThrows(LogonRefusedException.class, () -> GavelClient.connect(forger).close());
         // The first operator has proposed it, and is no person. So olga's word makes a new proposal.
         final String next = Run.of(Run.words(proposal + as + "olga")).err();
         ok(next.replaceFirst("(?s).*(proposal confirm \\d+).*", "$1") + as + "otto");
@@ -169,6 +176,8 @@ class UpCommandTest
 
         assertTrue(log().contains("added shard 2") && log().contains("The venue is open."), log());
         assertTrue(ok("order new BTC/USD buy 1 60000.0").contains("FILLED"));
+        GavelClient.connect(forger).close();
+        assertFalse(Files.exists(new VenueFolder(folder).shard(2).fillPassword()));
     }
 
     @Test

@@ -16,7 +16,7 @@ public abstract class SetupCommand extends VenueCommand
     public final Integer call() throws IOException, InterruptedException
     {
         check();
-        try (GavelClient client = venue.connectOperator(output))
+        try (GavelClient client = connect())
         {
             run(client, reason.of(client.operator()));
             ShardCalls.tellLagging(client, output);
@@ -27,6 +27,11 @@ public abstract class SetupCommand extends VenueCommand
     /** Checks the arguments before anything is sent. */
     protected void check() throws IOException
     {
+    }
+
+    protected GavelClient connect() throws IOException
+    {
+        return venue.connectOperator(output);
     }
 
     /** Does it, and prints what came of it. */

@@ -265,6 +265,12 @@ public final class VenueOptions
             .allShards((shard, id) -> shard.members(moved.getOrDefault(id, shard.members()))));
     }
 
+    /** The same, where new clusters may take only their fill passwords. */
+    public GavelClient connectOperator(final Output output, final FillLogons fillLogons) throws IOException
+    {
+        return connect(output, operatorName(output), operatorContext(output, CONNECTION_ID).allShards(fillLogons));
+    }
+
     /** Who acts as an operator: {@code --participant}, or else the one that the venue's file has. */
     public String operatorName(final Output output) throws IOException
     {
@@ -350,6 +356,14 @@ public final class VenueOptions
     public GavelClient connectCluster(final Output output, final String nodes) throws IOException
     {
         return connect(output, operatorName(output), operatorContext(output, CONNECTION_ID).members(nodes));
+    }
+
+    /** Logs on to a new cluster with its fill password. */
+    public GavelClient connectCluster(final Output output, final String nodes, final char[] fillPassword)
+        throws IOException
+    {
+        return connector.connect(
+            context(output, VenueFile.OPERATOR, CONNECTION_ID).members(nodes).password(fillPassword));
     }
 
     /** How an operator logs on, but for the password: on {@code --connection}, or else the given one. */

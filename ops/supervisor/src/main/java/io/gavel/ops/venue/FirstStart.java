@@ -86,7 +86,7 @@ final class FirstStart
         }
         final boolean isSharded = !shards.venues().isEmpty();
         final GavelClient.Context logon = operator(venue.file(), password.toCharArray());
-        try (GavelClient client = GavelClient.connect(isSharded ? logon.allShards() : logon);
+        try (GavelClient client = GavelClient.connect(isSharded ? logon.allShards(shards.fillLogons()) : logon);
             Courier courier = isSharded ? shards.courier(client) : null)
         {
             if (!Files.exists(begun) && !isBlank(client))

@@ -8,6 +8,7 @@ import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
+import io.gavel.ops.cli.FillLogons;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.LogonKind;
@@ -95,12 +96,26 @@ final class FolderShards implements AutoCloseable
         if (password.isPresent())
         {
             final char[] secret = Secrets.fromFile(password.get());
-            try (GavelClient client = GavelClient.connect(FirstStart.operator(venue, secret).allShards());
-                Courier courier = courier(client))
-                {
+            final GavelClient.Context logon = FirstStart.operator(venue, secret).allShards(fillLogons());
+            try (GavelClient client = GavelClient.connect(logon); Courier courier = courier(client))
+            {
                 join(client, courier);
             }
         }
+    }
+
+    /** For the operator's client that is to add the shards. */
+    FillLogons fillLogons()
+    {
+        final FillLogons logons = new FillLogons();
+        for (final FolderVenue shard : venues.values())
+        {
+            if (Files.exists(shard.folder().fillPassword()))
+            {
+                logons.add(shard.file().members(), Secrets.fromFile(shard.folder().fillPassword()));
+            }
+        }
+        return logons;
     }
 
     /** Only the operator can log on to an empty cluster, so the machine's own courier can't fill one. */
@@ -127,6 +142,7 @@ final class FolderShards implements AutoCloseable
                     join(client, courier, shard.getKey());
                 }
                 Files.delete(password);
+                Files.deleteIfExists(shard.getValue().folder().fillPassword());
                 progress.accept("added shard " + shard.getKey());
             }
         }
@@ -136,7 +152,7 @@ final class FolderShards implements AutoCloseable
         throws IOException, InterruptedException
     {
         final VenueFolder folder = venues.get(shardId).folder();
-        add(client, shardId, Secrets.fromFile(folder.firstPassword()));
+        add(client, shardId);
         awaitSettled(client, courier, shardId);
         if (shardId == 1)
         {
@@ -151,12 +167,17 @@ final class FolderShards implements AutoCloseable
         throws IOException, InterruptedException
     {
         final VenueFolder folder = venues.get(shardId).folder();
+        if (!Files.exists(folder.fillPassword()))
+        {
+            throw new CommandFailure(of(shardId, "under two-person control, a new shard needs a fill password, and " +
+                "there is no " + folder.fillPassword() + ": see docs/shards/two-person-control.md#add-a-shard"));
+        }
         if (shardId == 1)
         {
             addCourier(client, Secrets.fromFile(folder.courierPassword()));
         }
         ProposalChanges.requireCourier(client);
-        add(client, shardId, Secrets.fromFile(folder.firstPassword()));
+        add(client, shardId);
         new Patience(fillTimeout, POLL_MS).await(
             () -> !VenueOptions.await(client.shards().freshPlacement()).map().shards().get(shardId).isJoining(),
             () -> notFilled(courier, shardId));
@@ -176,7 +197,7 @@ final class FolderShards implements AutoCloseable
         VenueOptions.await(settled);
     }
 
-    private void add(final GavelClient client, final int shardId, final char[] password) throws InterruptedException
+    private void add(final GavelClient client, final int shardId) throws InterruptedException
     {
         if (client.behaviourVersion() < Behaviour.NINTH)
         {
@@ -196,6 +217,9 @@ final class FolderShards implements AutoCloseable
             throw new CommandFailure(shard.folder().path() + " can't become shard " + shardId +
                 ", as the venue's next shard is " + map.count() + ": see ./gavel shard list");
         }
+        final Path fillPassword = shard.folder().fillPassword();
+        final char[] password =
+            Secrets.fromFile(Files.exists(fillPassword) ? fillPassword : shard.folder().firstPassword());
         final long venueId;
         try (GavelClient empty = GavelClient.connect(FirstStart.operator(shard.file(), password)))
         {

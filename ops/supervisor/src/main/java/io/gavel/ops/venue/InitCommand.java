@@ -184,7 +184,7 @@ public final class InitCommand extends GavelCommand
             throw output.wrongArgument(
                 directory + " is a venue already: only --shards, --shard-hosts and --port can add to it");
         }
-        final NewShards venue = new NewShards(directory);
+        final NewShards venue = new NewShards(directory).withFillPasswords();
         if (shards <= venue.count())
         {
             throw output.wrongArgument(

@@ -46,6 +46,7 @@ final class NewShards
     private final List<VenueFolder> machines = new ArrayList<>();
     private final List<VenueFolder> standbyMachines = new ArrayList<>();
     private final List<Path> written = new ArrayList<>();
+    private boolean hasFillPasswords;
 
     /** A shard's first node's base, the port of its market data, and the first of three for metrics. */
     record Ports(int node, int gateway, int metrics)
@@ -94,6 +95,13 @@ final class NewShards
     private static List<NodeContext> nodesOf(final VenueFolder machine) throws IOException
     {
         return machine.nodeFiles().stream().map(file -> NodeContext.load(file).concludeSettings()).toList();
+    }
+
+    /** For a venue that may have staff by now: none of their passwords works on a new shard until it is filled. */
+    NewShards withFillPasswords()
+    {
+        hasFillPasswords = true;
+        return this;
     }
 
     /** How many the venue has: 1 without shards. */
@@ -208,6 +216,12 @@ final class NewShards
         final Shard shard = new Shard(
             shardId, members(shardId, nodes), standby.isEmpty() ? Members.NONE : members(shardId, standby), ports,
             settings(machines.get(0), shardId, password), Secrets.random());
+        final String fillPassword = Secrets.random();
+        if (hasFillPasswords)
+        {
+            shard.settings.node.put(
+                NodeSetting.FILL_VERIFIER.key(), Secrets.verifier(fillPassword.toCharArray()).format());
+        }
         for (final Map.Entry<VenueFolder, List<Members.Node>> place : places.entrySet())
         {
             final VenueFolder machine = place.getKey();
@@ -219,6 +233,10 @@ final class NewShards
         final VenueFolder adder = machines.stream().filter(
             machine -> Files.exists(machine.path().resolve(VenueFolder.MARKET))).findFirst().orElse(machines.get(0));
         Secrets.write(adder.shard(shardId).firstPassword(), password + "\n");
+        if (hasFillPasswords)
+        {
+            Secrets.write(adder.shard(shardId).fillPassword(), fillPassword + "\n");
+        }
     }
 
     private void checkRegions(final List<String> hosts) throws IOException

@@ -186,6 +186,12 @@ public record VenueFolder(Path path)
         return secrets().resolve(VenueFile.OPERATOR + ".password");
     }
 
+    /** In a later shard's folder on the first host, until that shard is added: the password that fills it. */
+    Path fillPassword()
+    {
+        return secrets().resolve("fill.password");
+    }
+
     /** Deletes the passwords that only the first start needs. The operator's folder has them. */
     void forgetFirstStart() throws IOException
     {
