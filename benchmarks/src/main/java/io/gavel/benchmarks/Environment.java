@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 
 /**
  * Where figures were measured.
@@ -16,6 +17,9 @@ import java.nio.file.Path;
  */
 public record Environment(int cores, String processor, long memoryMib, String system, String jdk, double load)
 {
+    // Below this, not even one process wanted to run all the time.
+    private static final double BUSY_LOAD = 1;
+
     /** Looks around. */
     public static Environment here()
     {
@@ -58,7 +62,8 @@ public record Environment(int cores, String processor, long memoryMib, String sy
     public String line()
     {
         return cores + " cores (" + processor + "), " + memoryMib + " MiB, " + system + ", " + jdk +
-            (load < 0 ? "" : String.format(", load %.1f at the start", load));
+            (load < BUSY_LOAD ? "" :
+            String.format(Locale.ROOT, "; the machine was busy just before (load average %.1f)", load));
     }
 
     /** For a program: an object with the same figures. */

@@ -226,15 +226,16 @@ public final class AllCommand extends Benchmark
         return "Measured by `./gavel bench all` on " + environment.line() + ". " +
             Stream.of(output.spec().root().version()).limit(1).map(version -> "The build was `" + version + "`. ")
                 .collect(Collectors.joining()) +
-            (1 == runs ? "Each figure is of one run." :
-                "Each figure is the median of " + runs + " runs, with the least and the most in brackets.") +
-            " Each run had a JVM of its own. Where the engine has several flows, the worst counts." +
+            (1 == runs ? "Each figure comes from one run." :
+                "Each figure is the median of " + runs + " runs, with the lowest and the highest in brackets.") +
+            " Each run had a JVM of its own. Where the engine was measured with several sequences of orders, the " +
+            "table has the worst result." +
             (null == against ? "" : " The builds ran in turns. " + FigureTable.RATIO);
     }
 
     private String commands()
     {
         return steps.stream().map(step -> "`" + String.join(" ", step.allArguments()) + "`")
-            .collect(Collectors.joining(", ", "These were run, each behind `./gavel bench`: ", "."));
+            .collect(Collectors.joining(", ", "`./gavel bench` was run with these arguments: ", "."));
     }
 }

@@ -15,9 +15,11 @@ import java.util.stream.StreamSupport;
 /**
  * A row of the table.
  *
+ * @param what   names the row in the JSON. Programs find the row by it, so it stays as it was released.
+ * @param label  names the row in the table.
  * @param reader finds it in the document of one run; NaN where that lacks it. A yes is 1, and a no 0.
  */
-record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, boolean isYesOrNo)
+record Figure(String benchmark, String what, String label, ToDoubleFunction<JsonNode> reader, boolean isYesOrNo)
 {
     private static final String BOOK = "book";
     private static final String PATH = "command path";
@@ -27,14 +29,18 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
 
     static final Topic VENUE = new Topic("The venue with all its services", Stream.of(
         venueStep("held", "/held"),
-        List.of(new Figure("venue", "held: sustained, and no lag grows", run -> number(run, "/carried"), true),
+        List.of(yesOrNo("venue", "held: sustained, and no lag grows", run -> number(run, "/carried"))
+            .shownAs("held: every client kept up its rate, and no service fell further behind"),
             of("venue", "held: cores, with the clients'",
-                run -> each(run.path("processes")).mapToDouble(process -> number(process, "/cores")).sum())),
+                run -> each(run.path("processes")).mapToDouble(process -> number(process, "/cores")).sum())
+                .shownAs("held: cores used by the venue and its clients")),
         venueStep("flat out", "/flatOut"),
         lightMembers(),
-        List.of(of("venue", "held: the client gateway's cores", run -> ofClientGateways(run, "/cores")),
+        List.of(of("venue", "held: the client gateway's cores", run -> ofClientGateways(run, "/cores"))
+            .shownAs("held: cores used by the client gateway"),
             of("venue", "held: the client gateway's writes, MB a second",
-                run -> ofClientGateways(run, "/writtenBytesPerSecond") / 1e6))).flatMap(List::stream).toList());
+                run -> ofClientGateways(run, "/writtenBytesPerSecond") / 1e6)
+                .shownAs("held: the client gateway's writes to disk, MB a second"))).flatMap(List::stream).toList());
 
     /** Only {@code venue --highest-rate} has it. */
     static final Topic HIGHEST_RATE = new Topic("The highest rate", List.of(
@@ -42,31 +48,41 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
 
     private static final List<Figure> NODES = List.of(
         at("cluster", "commands a second, at most", "/gavel/closed/achieved"),
-        at("cluster", "the same to an echo", "/throughputToEcho"),
-        at("cluster", "the same to an echo with batches", "/throughputToEchoWithBatches"),
+        at("cluster", "the same to an echo", "/throughputToEcho")
+            .shownAs("that rate, divided by an echo server's"),
+        at("cluster", "the same to an echo with batches", "/throughputToEchoWithBatches")
+            .shownAs("that rate, divided by that of an echo server with batches"),
         of("cluster", "median answer at that rate, ms", run -> answerMs(run.at("/gavel/closed"), "p50")),
         of("cluster", "p99 at that rate, ms", run -> answerMs(run.at("/gavel/closed"), "p99")),
-        new Figure("cluster", "215,000 a second sustained", run -> number(open(run, 215_000), "/sustained"), true),
+        yesOrNo("cluster", "215,000 a second sustained", run -> number(open(run, 215_000), "/sustained"))
+            .shownAs("the nodes keep up with 215,000 commands a second"),
         of("cluster", "median answer at 215,000 a second, ms", run -> answerMs(open(run, 215_000), "p50")),
         of("cluster", "p99 at 215,000 a second, ms", run -> answerMs(open(run, 215_000), "p99")),
         of("cluster", "median answer at 1,000 a second, ms", run -> answerMs(open(run, 1_000), "p50")),
         of("cluster", "p99 at 1,000 a second, ms", run -> answerMs(open(run, 1_000), "p99")),
         of("cluster", "median answer at 43,000 a second, ms", run -> answerMs(open(run, 43_000), "p50")),
         of("cluster", "p99 at 43,000 a second, ms", run -> answerMs(open(run, 43_000), "p99")),
-        at("cluster", "bytes of log a command, on each node", "/gavel/logBytes"),
-        at("cluster", "bytes of events a command, on each node", "/gavel/eventBytes"),
-        at("cluster", "rate over TLS and a client gateway to the direct rate", "/tlsToDirect"),
-        at("durability", "rate with `sync` to that with `page-cache`", "/syncToPageCache"),
+        at("cluster", "bytes of log a command, on each node", "/gavel/logBytes")
+            .shownAs("bytes of log for each command, on each node"),
+        at("cluster", "bytes of events a command, on each node", "/gavel/eventBytes")
+            .shownAs("bytes of events for each command, on each node"),
+        at("cluster", "rate over TLS and a client gateway to the direct rate", "/tlsToDirect")
+            .shownAs("rate over TLS and a client gateway, divided by the direct rate"),
+        at("durability", "rate with `sync` to that with `page-cache`", "/syncToPageCache")
+            .shownAs("rate with the durability `sync`, divided by the rate with `page-cache`"),
         of("ipc", "median round trip to one node over IPC, µs", run -> number(run, "/ipc/medianNs") / 1e3),
-        at("ipc", "the same to UDP's", "/medianToUdp"),
+        at("ipc", "the same to UDP's", "/medianToUdp")
+            .shownAs("that time, divided by the time over UDP"),
         // The first round has an order every second.
         of("idle", "cores of three idle nodes and a gateway", run -> each(run.path("rounds")).skip(1)
-            .mapToDouble(round -> number(round, "/cores")).max().orElse(Double.NaN)),
+            .mapToDouble(round -> number(round, "/cores")).max().orElse(Double.NaN))
+            .shownAs("cores used by three idle nodes and a gateway"),
         of("idle", "the first answer after a quiet minute, ms", run -> number(run, "/rounds/1/answerNs") / 1e6));
 
     private static final List<Figure> RECOVERY = List.of(
         at("failover", "the next answer after the leader is killed, median, ms", "/newAnswerMs/median"),
-        at("failover", "the same, at most, ms", "/newAnswerMs/max"),
+        at("failover", "the same, at most, ms", "/newAnswerMs/max")
+            .shownAs("the next answer after the leader is killed, slowest, ms"),
         of("recovery", "a snapshot's pause with 1,000,000 open orders, ms",
             run -> Math.max(number(million(run), "/snapshotPauseMs"), number(million(run), "/clientGapMs"))),
         of("recovery", "that snapshot's size, MiB", run -> number(million(run), "/snapshotBytes") / MIB),
@@ -79,13 +95,16 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
 
     private static final List<Figure> GATEWAYS = List.of(
         at("rest", "orders a second over REST", "/gateway/ordersPerSecond"),
-        at("rest", "the same to an echo", "/ofEcho"),
+        at("rest", "the same to an echo", "/ofEcho")
+            .shownAs("that rate, divided by an echo server's"),
         at("rest", "median answer at that rate, ms", "/gateway/latencyMs/p50"),
         at("rest", "p99 of an answer at that rate, ms", "/gateway/latencyMs/p99"),
-        at("rest", "private stream behind the answer, median, ms", "/recordsBehindMs/p50"),
+        at("rest", "private stream behind the answer, median, ms", "/recordsBehindMs/p50")
+            .shownAs("median delay of the private stream after the answer, ms"),
         of("fix", "orders a second over FIX",
             run -> number(run, "/rows/" + (run.path("rows").size() - 1) + "/ordersPerSecond")),
-        at("fix", "the same to QuickFIX/J's stock acceptor", "/ofStock"),
+        at("fix", "the same to QuickFIX/J's stock acceptor", "/ofStock")
+            .shownAs("that rate, divided by that of QuickFIX/J's own acceptor"),
         of("fix", "median answer at that rate, ms",
             run -> number(run, "/rows/" + (run.path("rows").size() - 1) + "/latencyMs/p50")),
         of("fix", "p99 of an answer at that rate, ms",
@@ -95,22 +114,30 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
             "/latencyMs/p50")),
         at("fanout", "market data updates a second", "/gateway/updatesPerSecond"),
         of("fanout", "the same to a bare broadcast",
-            run -> number(run, "/gateway/updatesPerSecond") / number(run, "/broadcast/updatesPerSecond")),
+            run -> number(run, "/gateway/updatesPerSecond") / number(run, "/broadcast/updatesPerSecond"))
+            .shownAs("that rate, divided by that of a server that only broadcasts"),
         at("fanout", "p99 of an update at 10,000 clients, ms", "/gateway/p99Ms"),
         at("itch", "ITCH messages a second into a receiver's books", "/gavel/messagesPerSecond"),
-        at("itch", "the same to nassau's", "/ofNassau"),
-        at("feeds", "p99 of another venue's 100,000 updates a second, ms", "/p99Ms"),
-        at("alerts", "bytes of memory an alert", "/bytesEach"),
+        at("itch", "the same to nassau's", "/ofNassau")
+            .shownAs("that rate, divided by that of the library nassau"),
+        at("feeds", "p99 of another venue's 100,000 updates a second, ms", "/p99Ms")
+            .shownAs("p99 of a quote while another venue sends 100,000 updates a second, ms"),
+        at("alerts", "bytes of memory an alert", "/bytesEach")
+            .shownAs("bytes of memory for each price alert"),
         at("alerts", "p99 from a trade to an alert's delivery, ms", "/latencyMs/p99"));
 
     private static final List<Figure> REPORTS = List.of(
         at("reports", "orders a second into the ledger", "/ledgerOrdersPerSecond"),
-        at("reports", "the same where each one trades", "/executionsPerSecond"),
+        at("reports", "the same where each one trades", "/executionsPerSecond")
+            .shownAs("orders a second into the ledger, if every order trades"),
         at("reports", "orders a second into a day's files", "/filesOrdersPerSecond"),
         at("reports", "orders a second into Kafka", "/kafkaOrdersPerSecond"),
-        at("reports", "bytes of ledger an order", "/ledgerBytesPerOrder"),
-        at("reports", "the same where each one trades", "/ledgerBytesPerExecution"),
-        at("reports", "bytes of files an order", "/filesBytesPerOrder"),
+        at("reports", "bytes of ledger an order", "/ledgerBytesPerOrder")
+            .shownAs("bytes of ledger for each order"),
+        at("reports", "the same where each one trades", "/ledgerBytesPerExecution")
+            .shownAs("bytes of ledger for each order that trades"),
+        at("reports", "bytes of files an order", "/filesBytesPerOrder")
+            .shownAs("bytes of a day's files for each order"),
         at("reports", "the reporter's heap, MiB", "/heapMibAtTheEnd"),
         of("reports", "the slowest of ten statements, ms", run -> number(run, "/statementSeconds") * 1e3));
 
@@ -119,20 +146,30 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
         at("broker", "its median answer at that rate, ms", "/latencyMs/p50"),
         at("broker", "its p99 at that rate, ms", "/latencyMs/p99"),
         of("maker", "the market maker's median from a packet to an order, to a bare loop's",
-            run -> Math.max(number(run, "/sleeps/ratio"), number(run, "/spins/ratio"))));
+            run -> Math.max(number(run, "/sleeps/ratio"), number(run, "/spins/ratio")))
+            .shownAs("the market maker's median time from a packet to an order, divided by a bare loop's"));
 
     private static final List<Figure> ENGINE = List.of(
-        of("engine", "book to exchange-core's, one symbol", least("flows", "one-symbol", BOOK, PEER)),
-        of("engine", "the same, 100 symbols", least("flows", "100-symbols", BOOK, PEER)),
-        of("engine", "the same, 5,000 symbols", least("flows", "5000-symbols", BOOK, PEER)),
-        of("engine", "command path to exchange-core's book, many symbols", least("flows", ".*-symbols", PATH, PEER)),
-        of("engine", "command path to exchange-core's pipeline", least("wholePaths", ".*", PATH, "pipeline")),
-        of("engine", "random ids to the command path", least("wholePaths", ".*", "random ids", PATH)),
-        of("engine", "batches to the command path", least("wholePaths", ".*", "batches", PATH)),
+        of("engine", "book to exchange-core's, one symbol", least("flows", "one-symbol", BOOK, PEER))
+            .shownAs("the order book's rate, divided by exchange-core's, with one symbol"),
+        of("engine", "the same, 100 symbols", least("flows", "100-symbols", BOOK, PEER))
+            .shownAs("the order book's rate, divided by exchange-core's, with 100 symbols"),
+        of("engine", "the same, 5,000 symbols", least("flows", "5000-symbols", BOOK, PEER))
+            .shownAs("the order book's rate, divided by exchange-core's, with 5,000 symbols"),
+        of("engine", "command path to exchange-core's book, many symbols", least("flows", ".*-symbols", PATH, PEER))
+            .shownAs("the whole engine's rate, divided by that of exchange-core's book alone, with many symbols"),
+        of("engine", "command path to exchange-core's pipeline", least("wholePaths", ".*", PATH, "pipeline"))
+            .shownAs("the whole engine's rate, divided by that of all of exchange-core"),
+        of("engine", "random ids to the command path", least("wholePaths", ".*", "random ids", PATH))
+            .shownAs("the whole engine's rate with random client order ids, divided by its usual rate"),
+        of("engine", "batches to the command path", least("wholePaths", ".*", "batches", PATH))
+            .shownAs("the whole engine's rate with orders in batches, divided by its usual rate"),
         of("engine", "command path, commands a second, 100 symbols",
-            run -> rate(find(run.path("flows"), flow -> "100-symbols".equals(flow.path("kind").asText())), PATH)),
+            run -> rate(find(run.path("flows"), flow -> "100-symbols".equals(flow.path("kind").asText())), PATH))
+            .shownAs("commands a second through the whole engine, with 100 symbols"),
         of("engine", "command path, bytes allocated a command", run -> each(run.path("flows"))
-            .mapToDouble(flow -> number(flow, "/sides/" + PATH + "/bytesPerCommand")).max().orElse(Double.NaN)));
+            .mapToDouble(flow -> number(flow, "/sides/" + PATH + "/bytesPerCommand")).max().orElse(Double.NaN))
+            .shownAs("bytes that the whole engine allocates for each command"));
 
     /** Each is a table. */
     static final List<Topic> TOPICS = List.of(VENUE,
@@ -146,6 +183,11 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
         {
             return new Topic(heading, figures.stream().filter(each -> benchmarks.contains(each.benchmark)).toList());
         }
+    }
+
+    private Figure shownAs(final String text)
+    {
+        return new Figure(benchmark, what, text, reader, isYesOrNo);
     }
 
     /** Of each run that has it, ascending. */
@@ -196,8 +238,8 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
             figures.add(of("venue", "held: light " + way + " member p50, ms", run -> answerMs(run.at(member), "p50")));
             figures.add(of("venue", "held: light " + way + " member p99, ms", run -> answerMs(run.at(member), "p99")));
         }
-        figures.add(new Figure("venue", "held: the light members had real-time priority",
-            run -> number(run, "/lightMembers/priority"), true));
+        figures.add(yesOrNo("venue", "held: the light members had real-time priority",
+            run -> number(run, "/lightMembers/priority")));
         return figures;
     }
 
@@ -210,7 +252,12 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
 
     private static Figure of(final String benchmark, final String what, final ToDoubleFunction<JsonNode> reader)
     {
-        return new Figure(benchmark, what, reader, false);
+        return new Figure(benchmark, what, what, reader, false);
+    }
+
+    private static Figure yesOrNo(final String benchmark, final String what, final ToDoubleFunction<JsonNode> reader)
+    {
+        return new Figure(benchmark, what, what, reader, true);
     }
 
     private static Figure at(final String benchmark, final String what, final String pointer)

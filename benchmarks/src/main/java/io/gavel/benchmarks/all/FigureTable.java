@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
  */
 record FigureTable(List<Figure.Topic> topics, List<Build> builds, int runs)
 {
-    static final String RATIO = "The ratio is this build's figure to the other's, as the median of the pairs of runs.";
+    static final String RATIO =
+        "The ratio is this build's figure divided by the other's, as the median of the pairs of runs.";
 
     private static final MathContext DIGITS = new MathContext(3);
 
@@ -37,7 +38,7 @@ record FigureTable(List<Figure.Topic> topics, List<Build> builds, int runs)
         final StringBuilder text = new StringBuilder(row(headings) + "|---".repeat(headings.size()) + "|\n");
         for (final Figure figure : figures)
         {
-            final List<String> cells = new ArrayList<>(List.of(figure.what()));
+            final List<String> cells = new ArrayList<>(List.of(figure.label()));
             builds.forEach(build -> cells.add(cell(figure, build)));
             if (builds.size() > 1)
             {
@@ -81,13 +82,23 @@ record FigureTable(List<Figure.Topic> topics, List<Build> builds, int runs)
         {
             return build.failed().contains(figure.benchmark()) ? "FAILED" : "not measured";
         }
+        final String missing = values.length < runs ? ", only " + values.length + " of " + runs + " runs" : "";
         if (figure.isYesOrNo())
         {
-            return "in " + (int)Arrays.stream(values).sum() + " of " + values.length;
+            return yesOrNo((int)Arrays.stream(values).sum(), values.length) + missing;
         }
         return text(Rounds.median(values)) +
             (values.length > 1 ? " (" + text(values[0]) + " to " + text(values[values.length - 1]) + ")" : "") +
-            (values.length < runs ? ", only " + values.length + " of " + runs + " runs" : "");
+            missing;
+    }
+
+    private static String yesOrNo(final int yeses, final int answers)
+    {
+        if (0 == yeses)
+        {
+            return "no";
+        }
+        return yeses == answers ? "yes" : "in " + yeses + " of " + answers + " runs";
     }
 
     private double median(final Figure figure, final int build)

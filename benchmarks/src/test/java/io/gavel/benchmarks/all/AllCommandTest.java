@@ -76,7 +76,8 @@ class AllCommandTest
         assertEquals(PAGE.replace("stale\n", table), Files.readString(page));
         assertHas(table, MACHINE.line(), "the median of 3 runs", "(latency.svg)",
             "| commands a second, at most | 123,000 (123,000 to 123,000) | `cluster` |",
-            "| the same to an echo | 0.5 (0.4 to 0.9) |", "| 215,000 a second sustained | in 2 of 3 |",
+            "| that rate, divided by an echo server's | 0.5 (0.4 to 0.9) |",
+            "| the nodes keep up with 215,000 commands a second | in 2 of 3 runs |",
             "| median answer at 1,000 a second, ms | 0.7 (0.5 to 2) |");
         assertFalse(table.contains("`rest`"), table);
 
@@ -103,7 +104,8 @@ class AllCommandTest
         assertEquals(0, run("--only", "cluster,ipc", "--runs", "2", "--with", "ipc=--seconds 1",
             "--against", directory.resolve("old").toString()), err::toString);
 
-        assertHas(out.toString(), "| the same to an echo | 0.6 (0.6 to 0.6) | 0.4 (0.4 to 0.4) | 1.50 |",
+        assertHas(out.toString(), "an echo server's | 0.6 (0.6 to 0.6) | 0.4 (0.4 to 0.4) | 1.50 |",
+            "215,000 commands a second | yes | no | - |",
             "| 0.45 (0.45 to 0.45) | not measured | - | `ipc` |", "`ipc --seconds 1`.",
             "The other build lacks `bench ipc --seconds 1`.",
             "The other build ran `cluster` without `--batches --tls`");
@@ -136,6 +138,15 @@ class AllCommandTest
         final JsonNode figures = Output.JSON.readTree(out.toString()).path("figures");
         assertEquals(List.of(0.5, 3.0, 1.5),
             Figure.each(figures).filter(row -> row.has("median")).map(row -> row.path("median").asDouble()).toList());
+        assertEquals("the same to UDP's", figures.path(1).path("what").asText());
+    }
+
+    @Test
+    void shouldMentionTheLoadOnlyOfABusyMachine()
+    {
+        assertEquals("2 cores (Chip $1), 4096 MiB, Linux, JDK 25", MACHINE.line());
+        assertHas(new Environment(2, "Chip", 4_096, "Linux", "JDK 25", 6.5).line(),
+            "JDK 25; the machine was busy just before (load average 6.5)");
     }
 
     @Test

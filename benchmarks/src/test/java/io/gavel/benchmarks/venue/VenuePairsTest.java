@@ -59,10 +59,10 @@ class VenuePairsTest
         assertEquals(0, run(against, "--rate=10000"), err::toString);
 
         assertHas(out, "| held: SDK p50, ms | 4 (1 to 8) | 20 (10 to 40) | 0.10 |",
-            "| flat out: FIX p99, ms | 8 (2 to 16) | 40 (20 to 80) | 0.10 |", "clients' | 1.5 (1.5 to 1.5) |",
+            "| flat out: FIX p99, ms | 8 (2 to 16) | 40 (20 to 80) | 0.10 |", "its clients | 1.5 (1.5 to 1.5) |",
             "| held: light REST member p99, ms | 8 (2 to 16) | 40 (20 to 80) | 0.10 |",
-            "real-time priority | in 3 of 3 | in 3 of 3 |", "the client gateway's cores | 0.5 (0.5 to 0.5) |",
-            "writes, MB a second | 8 (2 to 16) | 40 (20 to 80) | 0.10 |");
+            "real-time priority | yes | yes |", "cores used by the client gateway | 0.5 (0.5 to 0.5) |",
+            "writes to disk, MB a second | 8 (2 to 16) | 40 (20 to 80) | 0.10 |");
         assertFalse(out.toString().contains("not measured"), out::toString);
         final String load = "new bench venue --rate=10000 --gateway-rate=500 --streams=100 --warm-up=120 " +
             "--seconds=600 --flat-out=60 --groups=1 --dir=" + directory;
