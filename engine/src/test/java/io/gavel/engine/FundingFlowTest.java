@@ -218,7 +218,7 @@ class FundingFlowTest
 
         assertSeen("REQUESTED to TAKEN", "TAKEN to COMPLETED", "CREDITED to REVERSED", "NULL_VAL to COMPLETED",
             "AWAITING_APPROVAL to REQUESTED", "NOT_RECONCILED", "debt made", "debt paid", "rebates", "capped rebates",
-            "trades in tiers", "trades older than 30 days");
+            "trades in tiers", "trades older than 30 days", "another custodian's deposit");
     }
 
     @Test
@@ -227,7 +227,8 @@ class FundingFlowTest
         forgets = true;
         runFlows(Integer.getInteger("flow.seeds", 4));
 
-        assertSeen("forgotten one named", "forgotten to REVERSED", "REFERENCE_REUSED", "REQUEST_KEY_REUSED");
+        assertSeen("forgotten one named", "forgotten to REVERSED", "REFERENCE_REUSED", "REQUEST_KEY_REUSED",
+            "another custodian's deposit");
     }
 
     @Test
@@ -324,6 +325,7 @@ class FundingFlowTest
         run.restart();
         flow.end();
         run.checks.checkEmpty();
+        see("another custodian's deposit", run.funding.depositsOfAnother);
         see("rebates", run.fees.rebates);
         see("capped rebates", run.fees.capped);
         see("trades in tiers", run.fees.inTiers);

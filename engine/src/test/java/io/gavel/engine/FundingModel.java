@@ -51,6 +51,9 @@ final class FundingModel
     private static final Set<RejectReason> OBSTACLES =
         Set.of(CUSTODIAN_DAY_LIMIT, ACTION_UNDER_WAY, BALANCE_OVERFLOW, NOT_RECONCILED, UNKNOWN_DESTINATION);
 
+    /** Reports that only another custodian's equal deposit stood against. */
+    long depositsOfAnother;
+
     private final Venue venue;
     private final Map<Integer, Terms> terms = new HashMap<>();
     private final Map<Integer, Integer> reconciledEpochs = new HashMap<>();
@@ -978,6 +981,9 @@ final class FundingModel
         needsText(reference);
         rule(life.contains(status), INVALID_STATUS);
         rule(row.holding.equals(holding) && row.amount == command.amountMinor(), REFERENCE_REUSED);
+        final boolean isOfAnother = null == known && null != find(isNamed.and(isSame));
+        depositsOfAnother += isOfAnother && broken.isEmpty() ? 1 : 0;
+        rule(!isOfAnother, REFERENCE_REUSED);
         if (CREDITED == row.status && REVERSED == status)
         {
             claimed.put(row.id, holding);

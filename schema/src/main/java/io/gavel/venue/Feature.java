@@ -177,6 +177,8 @@ public enum Feature
     RENEWED_FACTOR_IDS(22),
     /** An LEI with the check digits 00, 01 or 99 is refused. */
     STRICT_LEIS(22),
+    /** A new deposit is refused if another custodian has one with the same reference, asset, account and amount. */
+    DEPOSITS_ACROSS_CUSTODIANS(22),
     /** A repeated identity check does not undo a later decision. */
     REMEMBERED_CHECKS(12);
 

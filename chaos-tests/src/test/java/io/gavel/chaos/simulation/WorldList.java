@@ -193,6 +193,12 @@ final class WorldList
             tell(row, true);
             return;
         }
+        if (RejectReason.REFERENCE_REUSED == report.rejectReason() && isLikeOtherBanks(row))
+        {
+            row.reference += "-of-" + payerId;
+            tell(row, isByStaff);
+            return;
+        }
         row.lastAnswer = report.rejectReason();
         world.see(World.Sight.PAYMENT_AHEAD_OF_ACTION, RejectReason.NOT_RECONCILED == row.lastAnswer);
         final boolean isTooLateToDecline =
@@ -206,6 +212,13 @@ final class WorldList
             world.see(World.Sight.DEPOSIT_SENT_BACK, true);
             sendBack(row);
         }
+    }
+
+    private boolean isLikeOtherBanks(final WorldPayment row)
+    {
+        return row.isDeposit() && world.payments.stream().anyMatch((each) -> each.isDeposit() &&
+            each.payerId != payerId && each.reference.equals(row.reference) && each.account == row.account &&
+            each.amount == row.amount);
     }
 
     private AdminReport send(final WorldPayment row, final Asset asset, final boolean isByStaff)

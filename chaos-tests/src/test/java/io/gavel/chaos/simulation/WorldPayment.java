@@ -12,10 +12,11 @@ import static io.gavel.schema.PaymentStatus.TAKEN;
 final class WorldPayment
 {
     final int payerId;
-    final String reference;
     final WorldAccount account;
     final WorldAsset asset;
     final long amount;
+    /** A deposit gets another if the venue takes it for the other bank's. */
+    String reference;
     /** As the venue gave it; null for a deposit. */
     Payment withdrawal;
     PaymentStatus status;

@@ -251,7 +251,8 @@ public final class Errors
             case UNKNOWN_DESTINATION -> ". This address and tag are not registered for the asset, or were removed";
             case DESTINATION_TOO_NEW -> ". The waiting time since its registration is not over";
             case WITHDRAWAL_DAY_LIMIT, CUSTODIAN_DAY_LIMIT -> ". A new day begins at 00:00 UTC";
-            case REFERENCE_REUSED -> ". The venue has this payment with another reference, account or amount";
+            case REFERENCE_REUSED -> ". The venue has this payment with another reference, account or amount, " +
+                "or from another custodian";
             case WRONG_PAYMENT_STATUS -> ". Read the payment to see how it stands";
             case DEPOSIT_BEFORE_SPLIT -> ". Its amount counts in the old shares, so ask the operator to take them back";
             case NOT_RECONCILED -> ". The venue was restored, and withdrawals wait for the custodian or for staff";

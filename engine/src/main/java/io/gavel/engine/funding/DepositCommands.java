@@ -12,6 +12,7 @@ import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ReportDepositDecoder;
+import io.gavel.venue.Feature;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -48,11 +49,12 @@ public final class DepositCommands
     public void onReport(final ReportDepositDecoder command)
     {
         final PaymentStatus status = CommandContext.known(PaymentStatus.values(), command.statusRaw());
-        final Payment known = find(command);
+        final List<Payment> named = withReference(command);
+        final Payment known = find(command, named);
         final Version version = versions.read(command.assetId(), command.assetVersion(), known);
         final RejectReason form = checkForm(command, known, status, version.assetId());
         final long paymentId = null == known ? bookings.nextPaymentId() : known.paymentId();
-        if (NONE != form || null != known && !isSame(command, known))
+        if (NONE != form || reusesReference(command, known, named))
         {
             context.answer(0, NONE != form ? form : RejectReason.REFERENCE_REUSED);
         }
@@ -142,8 +144,19 @@ public final class DepositCommands
             checks.arePaymentsOwned() ? known.custodianId() : context.participantId(), known.reference());
     }
 
+    // The deposits of all custodians that have a report's reference, in its asset or an earlier one of that symbol.
+    private List<Payment> withReference(final ReportDepositDecoder command)
+    {
+        final List<Payment> named = new ArrayList<>();
+        checks.namesakesOf(command.assetId())
+            .forEach((id) -> named.addAll(venue.custody().payments().deposits(id, command.reference())));
+        named.replaceAll((each) -> bookings.forgetting.recall(each, command));
+
+        return named;
+    }
+
     // The deposit that a report repeats. Else one whose reference it uses wrongly, or null.
-    private Payment find(final ReportDepositDecoder command)
+    private Payment find(final ReportDepositDecoder command, final List<Payment> named)
     {
         final int assetId = versions.read(command.assetId(), command.assetVersion()).assetId();
         final int payerId = checks.payerId(assetId, command.custodianId());
@@ -152,15 +165,23 @@ public final class DepositCommands
         // replaced under the earlier rules, by which its successor took its references over.
         final Predicate<Payment> isOwn = (each) -> !checks.arePaymentsOwned() || payerId == each.custodianId() ||
             !venue.custody().isOfKnownCustodian(each);
-        final List<Payment> named = new ArrayList<>();
-        checks.namesakesOf(command.assetId())
-            .forEach((id) -> named.addAll(venue.custody().payments().deposits(id, command.reference())));
-        named.replaceAll((each) -> bookings.forgetting.recall(each, command));
         final List<Payment> same = Lists.all(named, (each) -> isSame(command, each));
         final Payment clashing =
             Lists.first(named, isOwn.and((each) -> assetId == each.instruction().assetId()), null);
 
         return Lists.first(same, isOwn, isForAnybody && !same.isEmpty() ? same.get(0) : clashing);
+    }
+
+    private boolean reusesReference(final ReportDepositDecoder command, final Payment known, final List<Payment> named)
+    {
+        if (null != known)
+        {
+            return !isSame(command, known);
+        }
+        // An equal deposit of another custodian is probably this bank's own, under its former name. The report is not
+        // taken as a repeat, as the deposit of a different bank would then be lost without anybody noticing.
+        return venue.behaviour().has(Feature.DEPOSITS_ACROSS_CUSTODIANS) &&
+            null != Lists.first(named, (each) -> isSame(command, each), null);
     }
 
     private boolean isSame(final ReportDepositDecoder command, final Payment deposit)

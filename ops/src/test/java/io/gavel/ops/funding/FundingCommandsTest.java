@@ -178,19 +178,23 @@ class FundingCommandsTest extends FundingFixture
         says("account show " + savings, "USD 50.00");
     }
 
-    @Test
-    void shouldTellApartTheDepositsOfTwoCustodians() throws Exception
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void shouldTellApartTheDepositsOfTwoCustodians(final int shards) throws Exception
     {
-        start(1);
+        start(shards);
         sandbox.custodian("vault", "USD");
         final String deposit = "funding deposit @alice 1000 USD --reference wire-1 --why test";
+        final String other = "funding deposit @alice 900 USD --reference wire-1 --custodian vault --why test";
 
         done(deposit);
         says("account show @alice", "USD 1000.00");
-        done(deposit + " --custodian vault");
-        says("account show @alice", "USD 2000.00");
+        refused(deposit + " --custodian vault", "another custodian has reported the same deposit");
+        says("account show @alice", "USD 1000.00");
+        done(other);
+        says("account show @alice", "USD 1900.00");
         done(deposit + " --custodian bank --status reversed");
-        says(deposit + " --custodian vault", "is CREDITED");
+        says(other, "is CREDITED");
         refused(deposit + " --custodian rita", "expected a participant of the role CUSTODIAN");
     }
 

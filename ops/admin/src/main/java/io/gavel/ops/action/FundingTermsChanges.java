@@ -38,12 +38,13 @@ public final class FundingTermsChanges
         return known != null && custodianId != GavelOperator.NO_PARTICIPANT && custodianId != known.custodianId();
     }
 
-    /** What staff must know before they replace a custodian. The venue can't tell a repeat from another's deposit. */
+    /** What staff must know before they replace a custodian. The venue recognises only an exact repeat. */
     public static String repeatWarning(final String asset, final String custodian)
     {
         return "If " + asset + " has had another custodian, " + custodian + " must not report the deposits that the " +
-            "other one has reported: the venue would credit them a second time. For the same bank, keep the same " +
-            "participant.";
+            "other one has reported. With behaviour 22 active, the venue refuses repeats that have the same " +
+            "reference, account and amount. Otherwise it would credit them a second time. For the same bank, keep " +
+            "the same participant.";
     }
 
     /**
