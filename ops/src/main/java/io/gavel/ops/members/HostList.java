@@ -49,6 +49,25 @@ record HostList(List<String> names, Members members)
     void introduce(final List<Members.Node> added, final Members venue, final VenueHosts hosts, final Output output)
         throws IOException
     {
+        introduce(added, venue, hosts, output, (name, node) -> hosts.add(name, node, members, venue));
+    }
+
+    /** The same for a node that takes the place of the venue's node with its id, and gets that host's settings. */
+    void introduceSuccessor(final Members.Node added, final Members venue, final VenueHosts hosts, final Output output)
+        throws IOException
+    {
+        introduce(List.of(added), venue, hosts, output,
+            (name, node) -> hosts.replace(name, node, members, venue, output::progress));
+    }
+
+    private interface FolderWriter
+    {
+        Path write(String name, Members.Node node) throws IOException;
+    }
+
+    private void introduce(final List<Members.Node> added, final Members venue, final VenueHosts hosts,
+        final Output output, final FolderWriter writer) throws IOException
+    {
         for (final Members.Node node : added)
         {
             if (hosts != null && Stream.of(members, venue).flatMap(list -> list.nodes().stream())
@@ -66,7 +85,7 @@ record HostList(List<String> names, Members members)
             {
                 steps.add("This machine does not know the name " + name + " yet. If it is a slip, press Ctrl-C.");
             }
-            final Path folder = hosts == null ? null : hosts.add(name, node, members, venue);
+            final Path folder = hosts == null ? null : writer.write(name, node);
             if (NodePage.of(node).filter(page -> page.text("problem").isEmpty()).isEmpty())
             {
                 steps.add(folder != null ?

@@ -221,7 +221,8 @@ public final class MembersCommand extends CommandGroup
         description = "Move one of the venue's nodes to another host, while the venue goes on trading.",
         footer = {"",
             "The old host need not be running. Leave out NEW if an empty machine takes over the old host's name or",
-            "address."})
+            "address. The new host gets the settings in the old host's folder, and the command names each setting",
+            "that it could not carry over or that may not suit the new host."})
     static final class ReplaceCommand extends ChangeCommand
     {
         @Parameters(index = "0", paramLabel = "OLD", description = "The host that leaves.")
@@ -250,7 +251,7 @@ public final class MembersCommand extends CommandGroup
             requireApart(list.members(), seat.standby());
             requireRunning(members.nodes().stream().filter(node -> !node.equals(old)).toList());
             requireBlank(List.of(added));
-            list.introduce(List.of(added), members, hosts, output);
+            list.introduceSuccessor(added, members, hosts, output);
             new MemberChange(nodes, seat).replace(old, list.members());
             return conclude(list.members(), seat.standby(), Output.object(),
                 added.address() + " is node " + id + ", and has caught up. The members are " + list.members() + ".");

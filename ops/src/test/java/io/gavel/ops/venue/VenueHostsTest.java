@@ -3,17 +3,22 @@ package io.gavel.ops.venue;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.Run;
+import io.gavel.text.TextFile;
 import io.gavel.venue.Members;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -95,6 +100,66 @@ class VenueHostsTest
         assertNotEquals(oldKey, privateKey(dir.resolve("a")));
         assertFalse(Files.exists(dir.resolve("a/secrets/operator.password")) ||
             Files.exists(dir.resolve("a/market.yaml")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"b", "e"})
+    void shouldGiveANewHostTheSettingsOfTheHostThatItReplaces(final String host, @TempDir final Path backup)
+        throws IOException
+    {
+        init("--hosts=a,b,c", "--backup=" + backup);
+        final Path old = dir.resolve("b");
+        final String edited = Files.readString(old.resolve("processes.yaml"))
+            .replace("heap: 2g", "heap: 7g\n    # Mine.\n    javaOptions: -Dmine=1")
+            .replace("--data data/console", "--data data/console --alerts secrets/alerts.url")
+            .replace("--metrics-host 127.0.0.1", "--metrics-host=b");
+        Files.writeString(old.resolve("processes.yaml"), edited);
+        Files.writeString(old.resolve("secrets/alerts.url"), "mine");
+        VenueFolder.rewrite(old.resolve("node1.properties"), Map.of("gavel.durability", "page-cache"));
+        VenueFolder.rewrite(old.resolve("gateway.properties"),
+            Map.of(GatewayContext.METRICS_HOST, "b", "gavel.gateway.limit.requests", "9"));
+
+        final List<String> notes = replaceB(host);
+
+        final Path added = dir.resolve(host);
+        assertEquals(edited.replace("--host b", "--host " + host).replace("-host=b", "-host=" + host)
+            .replace("--connection 1", "--connection 3").replace(backup + "/b", backup + "/" + host),
+            Files.readString(added.resolve("processes.yaml")));
+        assertEquals("mine", Files.readString(added.resolve("secrets/alerts.url")));
+        assertEquals("page-cache", TextFile.properties(added.resolve("node1.properties")).get("gavel.durability"));
+        assertEquals(node("a", 0).members(), node(host, 1).copiesFrom());
+        final Properties gateway = TextFile.properties(added.resolve("gateway.properties"));
+        assertEquals(List.of(host, "9", node(host, 1).members().toString()), Stream.of(GatewayContext.METRICS_HOST,
+            "gavel.gateway.limit.requests", GatewayContext.MEMBERS).map(gateway::get).toList());
+        assertEquals(1, notes.size(), notes::toString);
+    }
+
+    @Test
+    void shouldNameTheSettingsThatMayNotSuitTheNewHost() throws IOException
+    {
+        init("--hosts=a,b,c");
+        final Path file = dir.resolve("b/processes.yaml");
+        Files.writeString(file, Files.readString(file)
+            .replace("--metrics-host 127.0.0.1 --metrics-port 9106", "--metrics-host 10.1.1.2 --metrics-port 9106")
+            .replace("--data data/console", "--data /srv/console --alerts http://b:9093") +
+            "  - {name: quotes, heap: 1g, command: maker AAPL}\n");
+
+        final String notes = String.join("\n", replaceB("e"));
+
+        for (final String named : List.of("10.1.1.2", "/srv/console", "http://b:9093", "quotes"))
+        {
+            assertTrue(notes.contains(named), notes);
+            assertTrue(Files.readString(dir.resolve("e/processes.yaml")).contains(named), named);
+        }
+    }
+
+    private List<String> replaceB(final String host) throws IOException
+    {
+        final Members before = node("a", 0).members();
+        final Members after = Members.parse(before.toString().replace("b:", host + ":"));
+        final List<String> notes = new ArrayList<>();
+        new VenueHosts(dir).replace(host, after.nodes().get(1), after, before, notes::add);
+        return notes;
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -145,8 +146,7 @@ public final class VenueHosts
         throws IOException
     {
         final VenueFolder folder = new VenueFolder(directory.resolve(host));
-        final Path file = folder.path().resolve("node" + node.nodeId() + ".properties");
-        if (folder.exists() && Files.exists(file) && isCopying(settings(file), node, members, copiesFrom))
+        if (isWritten(host, node, members, copiesFrom))
         {
             return folder.path();
         }
@@ -182,6 +182,49 @@ public final class VenueHosts
                 directory, folder, backups.get(0), Files.readString(model.path().resolve(BackupSetup.PUBLIC_KEY)));
         }
         return folder.path();
+    }
+
+    /**
+     * The same as {@link #add} for a host that takes a member's place. It gets the settings of that member's host.
+     *
+     * @param notes is told which settings were not carried over, or may not suit the new host.
+     */
+    public Path replace(final String host, final Members.Node node, final Members members, final Members copiesFrom,
+        final Consumer<String> notes) throws IOException
+    {
+        if (isWritten(host, node, members, copiesFrom))
+        {
+            return directory.resolve(host);
+        }
+        final Members.Node leaving = copiesFrom.nodes().get(node.nodeId());
+        ReplacedHost old = null;
+        for (final VenueFolder folder : folders())
+        {
+            final List<Path> files = folder.nodeFiles();
+            if (files.size() == 1 && copiesFrom.idOf(settings(files.get(0)).node()) == leaving.nodeId())
+            {
+                old = new ReplacedHost(directory, folder, leaving);
+            }
+        }
+        final int connection = freeConnection();
+        final Path added = add(host, node, members, copiesFrom);
+        if (old == null)
+        {
+            notes.accept("Not carried over: the settings of " + leaving.address() + ", as " + directory + " has no " +
+                "folder for that node alone. Check the files in " + added + ".");
+        }
+        else
+        {
+            old.carryTo(new VenueFolder(added), node, connection, notes);
+        }
+        return added;
+    }
+
+    private boolean isWritten(final String host, final Members.Node node, final Members members, final Members venue)
+    {
+        final VenueFolder folder = new VenueFolder(directory.resolve(host));
+        final Path file = folder.path().resolve("node" + node.nodeId() + ".properties");
+        return folder.exists() && Files.exists(file) && isCopying(settings(file), node, members, venue);
     }
 
     /** For a venue on one machine, whose node 0 has moved to the host's address and whose others have left. */
