@@ -15,6 +15,7 @@ import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.QueryCommand;
 import io.gavel.ops.cli.SetupCommand;
+import io.gavel.ops.cli.Spelling;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.symbols.AssetUses;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -92,7 +94,7 @@ public final class InstrumentCommand extends CommandGroup
             final String quoteAsset = quote != null ? quote : currency != null ? currency : pair.quote();
             // The venue itself refuses a symbol that is listed now.
             final boolean isListed = client.instruments().stream().anyMatch(each -> each.symbol().equals(symbol));
-            // Only --currency adds a missing quote asset. Otherwise the SDK refuses an unknown one.
+            // Only --currency adds missing assets.
             if (assets.containsKey(baseAsset) && !isListed)
             {
                 checkAssets(uses, new Listing(0, symbol, assets.get(baseAsset),
@@ -105,6 +107,14 @@ public final class InstrumentCommand extends CommandGroup
                 final Change.Outcome listed = MarketChanges.listed(id, symbol, symbol, currency, tickSize, lotSize);
                 output.print(listed.document().put("currency", currency), listed.text());
                 return;
+            }
+            for (final String asset : List.of(baseAsset, quoteAsset))
+            {
+                output.refuseIf(!assets.containsKey(asset), "there is no asset " + asset + ": " +
+                    Spelling.nearest(asset, assets.keySet().stream())
+                    .map(meant -> "did you mean " + meant + "? If not, ").orElse("") +
+                    "add it first by ./gavel asset add " + asset + " --decimals N. " +
+                    "./gavel asset list shows the assets");
             }
             MarketChanges.addInstrument(symbol, baseAsset, quoteAsset, tickSize, lotSize).run(client, operator, output);
         }

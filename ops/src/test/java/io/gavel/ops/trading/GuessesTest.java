@@ -129,6 +129,14 @@ class GuessesTest
         assertFails(1, words, line);
     }
 
+    @ParameterizedTest
+    @CsvSource({"MSFT, MSFT", "AAPL/EUR, EUR", "X --base AAPL --quote CHF, CHF"})
+    void shouldSayWhichAssetANewInstrumentLacks(final String words, final String asset)
+    {
+        assertFails(2, "there is no asset " + asset + ": add it first by ./gavel asset add " + asset + " --decimals N",
+            "instrument add " + words);
+    }
+
     @Test
     void shouldCountWhatAReplacedOrderHolds()
     {
