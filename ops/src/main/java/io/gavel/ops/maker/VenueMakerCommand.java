@@ -3,6 +3,7 @@ package io.gavel.ops.maker;
 import io.gavel.broker.maker.Maker;
 import io.gavel.broker.maker.MakerCommand;
 import io.gavel.client.GavelClient;
+import io.gavel.ops.cli.AccountArgument;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
 import picocli.CommandLine.Command;
@@ -12,6 +13,7 @@ import picocli.CommandLine.Option;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 
 /** The maker's command, which finds its venue and its password as every other command does. */
 @Command(name = "maker")
@@ -37,6 +39,16 @@ public final class VenueMakerCommand extends MakerCommand
         final GavelClient.Context logon =
             venue.serverContext(output).connectionId(venue.connectionId(output, CONNECTION_ID));
         return trust == null ? logon : logon.trust(trust);
+    }
+
+    @Override
+    protected OptionalLong accountOf(final String trader) throws IOException, InterruptedException
+    {
+        final AccountArgument account = output.checked("--account", () -> AccountArgument.parse(trader));
+        try (GavelClient client = GavelClient.connect(logon()))
+        {
+            return OptionalLong.of(account.id(client));
+        }
     }
 
     @Override

@@ -71,6 +71,8 @@ class StaffActionsTest
         add-trader    | name=OLGA                   | is taken
         add-trader    | addresses=nowhere           | nowhere
         add-custodian | password=a password-again=b | differ
+        deposit       | account=nobody              | there is no trader nobody
+        deposit       | account=0                   | account: expected
         deposit       | amount=0                    | more than 0
         deposit       | amount=0.00001              | amount
         deposit       | asset=AAPL                  | no funding terms
@@ -135,6 +137,22 @@ class StaffActionsTest
         {
             assertTrue(new Visitor(told).logOn("olga").carryOut("add-trader", fred, "test").has("shownOnce"));
         }
+    }
+
+    @Test
+    void shouldTakeATradersNameForHisAccount()
+    {
+        final TradedVenue.Trader trader = rig.venue.trader();
+        final String name = ConsoleVenue.name(trader);
+
+        olga.carryOut("deposit", arguments("amount=7 asset=USD reference=named account=" + name), "statement");
+
+        assertEquals(new BigDecimal("1000007.0000"),
+            Call.await(trader.sdk().account(trader.accountId())).balance("USD").balance());
+        final JsonNode plan =
+            json(olga.post("/api/plans/fee-account", Map.of("arguments", arguments("account=" + name))));
+        assertTrue(plan.toString().contains("account " + trader.accountId()), plan::toString);
+        assertEquals(200, olga.get("/api/views/orders?account=" + name).statusCode());
     }
 
     @Test

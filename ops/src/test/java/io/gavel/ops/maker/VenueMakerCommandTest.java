@@ -88,7 +88,8 @@ class VenueMakerCommandTest
             final Path password = Files.writeString(folder.resolve("password"), new String(PASSWORD));
 
             final Process maker = start("maker", "AAPL", "--timer", "1s", "--venue", venue.venueFile().toString(),
-                "--participant", "alice", "--password-file", password.toString(), "--audit", folder.toString());
+                "--participant", "alice", "--password-file", password.toString(), "--audit", folder.toString(),
+                "--account", "alice");
             try (GavelClient alice = GavelClient.connect(logon(venue)))
             {
                 await().atMost(BOUND).failFast(() -> assertTrue(maker.isAlive(), Files.readString(log())))

@@ -96,6 +96,7 @@ class GuessesTest
         corporate-action dividend AAPL 1 --payer dave --why x | dave has several accounts
         funding deposit erin 1 USD --reference r --why x  | erin has no account
         report statement --account dave --reports nowhere | dave has several accounts
+        maker AAPL --account house CAROL                  | runs as carol, who may not look up the accounts of house
         order new AAPL buy 1 1.00 --account house CAROL   | runs as carol, who may not look up the accounts of house
         """)
     void shouldSayWhyANameIsNoAccount(final String line, final String words)

@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -60,6 +61,12 @@ public abstract class MakerCommand implements Callable<Integer>
 
     protected abstract GavelClient.Context logon() throws IOException;
 
+    /** The id of a trader's only account. Empty where this command can't look names up. */
+    protected OptionalLong accountOf(final String trader) throws IOException, InterruptedException
+    {
+        return OptionalLong.empty();
+    }
+
     /** The venue's market data gateway. */
     protected abstract URI gateway() throws IOException;
 
@@ -76,6 +83,14 @@ public abstract class MakerCommand implements Callable<Integer>
     public final Integer call() throws Exception
     {
         final Strategy strategy = new AvellanedaStoikov(gamma, sigma, k, horizon, lots);
+        if (settings.trader != null)
+        {
+            accountOf(settings.trader).ifPresent(id ->
+            {
+                settings.accountId = id;
+                settings.trader = null;
+            });
+        }
         settings.check();
         MakerSettings.checkRange("--lots", lots, 1, Math.min(settings.sizeMaxLots, settings.positionMaxLots));
         final ItchReceiver.Context lines = feed.context(() -> gateway(settings.symbol));

@@ -19,8 +19,7 @@ public final class MakerSettings
     @Parameters(index = "0", paramLabel = "SYMBOL", description = "The instrument to quote.")
     public String symbol;
 
-    @Option(names = "--account", paramLabel = "ID", description = "The maker cancels all its orders in the " +
-        "instrument, at the start and at the end (default: the participant's only one).")
+    /** Null for the participant's only account. */
     public Long accountId;
 
     @Option(names = "--target", paramLabel = "LOTS",
@@ -57,6 +56,24 @@ public final class MakerSettings
         "on the firm's own account: a number from 4 (default: no parties).")
     public Long shortCode;
 
+    // The name that --account gave, until the command has looked it up; else null.
+    String trader;
+
+    @Option(names = "--account", paramLabel = "ACCOUNT", description = "The account to trade in: its id, or its " +
+        "trader's name (default: the trader's only account). The maker cancels all its orders in the instrument " +
+        "when it starts and when it ends.")
+    private void account(final String text)
+    {
+        if (text != null && text.matches("[+-]?\\d{1,18}"))
+        {
+            accountId = Long.valueOf(text);
+        }
+        else
+        {
+            trader = text;
+        }
+    }
+
     OrderParties parties()
     {
         if (shortCode == null)
@@ -71,6 +88,10 @@ public final class MakerSettings
     /** Throws an {@link IllegalArgumentException} for the first value that is wrong. */
     void check()
     {
+        if (trader != null)
+        {
+            throw new IllegalArgumentException("--account " + trader + ": expected an account's id");
+        }
         checkRange("--target", targetLots == null ? 0 : targetLots, 0, 1e15);
         checkRange("--short-code", shortCode == null ? 4 : shortCode, 4, Party.CODE_MAX);
         checkRange("--max-position", positionMaxLots, 1, LOTS_MAX);

@@ -5,7 +5,9 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.action.Change;
+import io.gavel.ops.cli.AccountArgument;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Rejections;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueOptions;
@@ -175,6 +177,27 @@ final class Call
                 name + ": expected a whole number from " + min + (max == Long.MAX_VALUE ? " on" : " to " + max));
         }
         return number.longValue();
+    }
+
+    /** The id of an account, which is given by that id or by the name of a trader who has only one. */
+    long accountId(final String name) throws InterruptedException
+    {
+        if (!has(name) || text(name).matches("[+-]?\\d+"))
+        {
+            return number(name, 1, Long.MAX_VALUE);
+        }
+        try
+        {
+            return AccountArgument.parse(text(name)).id(client());
+        }
+        catch (final IllegalArgumentException | CommandFailure e)
+        {
+            if (e instanceof CommandFailure failure && failure.exitStatus() != Errors.WRONG_ARGUMENT)
+            {
+                throw e;
+            }
+            throw ApiException.invalidParameter(name + ": " + e.getMessage());
+        }
     }
 
     BigDecimal decimal(final String name)

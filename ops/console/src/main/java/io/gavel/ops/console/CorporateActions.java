@@ -28,28 +28,28 @@ final class CorporateActions
                 Field.text("price", "Price of a new share", "empty for the adjusted price"), CASH),
                 CorporateActions::split),
             new Action("dividend", "Pay a dividend", Role.OPERATOR, List.of(
-                Field.text("amount", "Amount for one share", "0.25"), Field.text("payer", "Account that pays", "1"),
+                Field.text("amount", "Amount for one share", "0.25"), Field.account("payer", "Account that pays"),
                 CASH), CorporateActions::dividend),
             new Action("rename", "Change the symbol", Role.OPERATOR, List.of(Field.text("to", "New symbol", "META")),
                 call -> plan(call, CorporateChanges.rename(call.text("asset"), call.text("to"), LedgerDesk.NO_KEY))));
     }
 
-    private static Plan split(final Call call)
+    private static Plan split(final Call call) throws InterruptedException
     {
         final Payment fractions =
             payment(call, call.has("payer") ? payer(call) : 0, call.has("price") ? call.decimal("price") : null);
         return plan(call, CorporateChanges.split(call.text("asset"), call.text("ratio"), fractions, LedgerDesk.NO_KEY));
     }
 
-    private static Plan dividend(final Call call)
+    private static Plan dividend(final Call call) throws InterruptedException
     {
         return plan(call, CorporateChanges.dividend(
             call.text("asset"), payment(call, payer(call), call.decimal("amount")), LedgerDesk.NO_KEY));
     }
 
-    private static long payer(final Call call)
+    private static long payer(final Call call) throws InterruptedException
     {
-        return call.number("payer", 1, Long.MAX_VALUE);
+        return call.accountId("payer");
     }
 
     private static Payment payment(final Call call, final long payerAccountId, final BigDecimal amount)

@@ -24,10 +24,14 @@ final class DebtActions
                 call -> plan(call, DebtChanges::writeOff, "write off")));
     }
 
-    private static Action.Plan pay(final Call call)
+    private static Action.Plan pay(final Call call) throws InterruptedException
     {
-        return !call.has("payer") ? plan(call, DebtChanges::settle, null) :
-            plan(call, debt -> debt.payFrom(call.number("payer", 1, Long.MAX_VALUE)), "pay the debt");
+        if (!call.has("payer"))
+        {
+            return plan(call, DebtChanges::settle, null);
+        }
+        final long payerId = call.accountId("payer");
+        return plan(call, debt -> debt.payFrom(payerId), "pay the debt");
     }
 
     private static Action.Plan plan(final Call call, final Function<DebtChanges, Change> way, final String confirmation)

@@ -33,7 +33,7 @@ final class FeeActions
                 Field.text("taker", "Taker pays", "2.00"), Field.text("auction", "Both pay in an auction", "1.00")),
                 FeeActions::set),
             new Action("fee-account", "Set the fee account", Role.OPERATOR,
-                List.of(Field.text("account", "Account that gets the fees", "its id")), FeeActions::account),
+                List.of(Field.account("account", "Account that gets the fees")), FeeActions::account),
             new Action("remove-fees", "Remove a participant's own rates", Role.OPERATOR, List.of(),
                 FeeActions::remove));
     }
@@ -67,7 +67,7 @@ final class FeeActions
 
     private static Plan account(final Call call) throws InterruptedException
     {
-        final long id = call.number("account", 1, Long.MAX_VALUE);
+        final long id = call.accountId("account");
         final int ownerId = Call.await(call.client().account(id)).participantId();
         return call.plan(FeeChanges.account(id), "account " + id, outcome -> outcome,
             "The account belongs to " + Participants.shown(Participants.names(call.client()), ownerId) + ".");

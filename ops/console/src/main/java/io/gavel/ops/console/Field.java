@@ -20,6 +20,12 @@ record Field(String name, String label, String hint, List<String> choices, boole
         return new Field(name, label, hint, List.of(), false);
     }
 
+    /** For {@link Call#accountId}. */
+    static Field account(final String name, final String label)
+    {
+        return text(name, label, "its id, or its trader's name");
+    }
+
     static Field lines(final String name, final String label, final String hint)
     {
         return new Field(name, label, hint, List.of(), true);

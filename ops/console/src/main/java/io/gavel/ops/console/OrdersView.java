@@ -57,7 +57,7 @@ final class OrdersView implements View
     public Page page(final Call call) throws InterruptedException
     {
         final Wanted wanted = new Wanted(id(call, "id"), call.has("order") ? call.text("order") : null,
-            id(call, "account"), id(call, "trade"), from(call));
+            call.has("account") ? call.accountId("account") : 0, id(call, "trade"), from(call));
         final Found found = find(call, wanted);
         final Page page = new Page(title(), 0);
         if (!found.caveat().isEmpty())
@@ -65,7 +65,7 @@ final class OrdersView implements View
             page.banner(Tone.WARN, "This may not be all.", List.of(found.caveat()));
         }
         page.panel("Find an order").search(Field.text("order", "Order", "the venue's id or the client's"),
-            Field.text("account", "Account", "its number"), Field.text("trade", "Trade", "its number"),
+            Field.account("account", "Account"), Field.text("trade", "Trade", "its number"),
             Field.text("from", "From (UTC)", "14:30, or 2026-12-01 14:30"));
         if (found.orders().size() == 1)
         {

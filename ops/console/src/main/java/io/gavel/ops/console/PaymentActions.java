@@ -29,7 +29,7 @@ final class PaymentActions
     static List<Action> all()
     {
         return List.of(
-            new Action("deposit", "Book a deposit", Role.OPERATOR, List.of(Field.text("account", "Account", "its id"),
+            new Action("deposit", "Book a deposit", Role.OPERATOR, List.of(Field.account("account", "Account"),
                 Field.text("amount", "Amount", "1000.00"), Field.text("asset", "Asset", "USD"), REFERENCE),
                 PaymentActions::deposit),
             new Action("approve-withdrawal", "Approve a withdrawal", Role.RISK_OFFICER, List.of(),
@@ -57,7 +57,7 @@ final class PaymentActions
 
     private static Plan deposit(final Call call) throws InterruptedException
     {
-        final long accountId = call.number("account", 1, Long.MAX_VALUE);
+        final long accountId = call.accountId("account");
         final BigDecimal amount = call.decimal("amount");
         final String symbol = call.text("asset");
         final String reference = reference(call);

@@ -37,7 +37,8 @@ final class ReportsView implements View
     private static final int HEAP_PER_SNAPSHOT_BYTE = 8;
     private static final Map<String, String> HINTS = Map.of("day", "a date, or yesterday",
         "from", "2026-03-02", "to", "2026-03-31", "year", "2026", "at", "2026-03-02T16:00:00Z",
-        "participant", "a name", "account", "an id", "washSales", "symbols, or all", "digital", "symbols, or all");
+        "participant", "a name", "account", "an id, or a name",
+        "washSales", "symbols, or all", "digital", "symbols, or all");
 
     private final Reports reports;
     private final OverviewView overview;
@@ -166,10 +167,19 @@ final class ReportsView implements View
         values.remove(KIND);
         if (!Reconciliation.LABEL.equals(kind(call)))
         {
-            return sink -> reports.run(Kind.of(kind(call)), new Query(values, Query.VENUE), sink);
+            return sink -> reports.run(Kind.of(kind(call)), query(call, values), sink);
         }
         values.remove(COMPARE);
-        return sink -> reports.reconcile(withEngine(call.person()), new Query(values, Query.VENUE), sink);
+        return sink -> reports.reconcile(withEngine(call.person()), query(call, values), sink);
+    }
+
+    private static Query query(final Call call, final Map<String, String> values) throws InterruptedException
+    {
+        if (call.has("account"))
+        {
+            values.put("account", Long.toString(call.accountId("account")));
+        }
+        return new Query(values, Query.VENUE);
     }
 
     private Reconciliation withEngine(final Person person) throws InterruptedException

@@ -158,11 +158,11 @@ final class RiskActions
                 .mapToLong(RiskLimit::value).findAny().orElse(RiskLimit.NONE), outcome));
     }
 
-    private static Plan worthLimit(final Call call)
+    private static Plan worthLimit(final Call call) throws InterruptedException
     {
         final Participant owner = participant(call);
         final boolean isOfAccount = call.has("account");
-        final long id = isOfAccount ? accountId(call) : owner.participantId();
+        final long id = isOfAccount ? call.accountId("account") : owner.participantId();
         ApiException.check(!isOfAccount || accountsOf(call.client(), owner).contains(id),
             "account " + id + " is not one of " + owner.name());
         final Party party = isOfAccount ? Party.account(id) : Party.of(owner);
