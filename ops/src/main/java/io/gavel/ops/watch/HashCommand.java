@@ -42,9 +42,7 @@ public final class HashCommand extends VenueCommand
             output.print(document, result.text());
             if (!result.areEqual())
             {
-                output.progress("gavel hash: not every node has the same hash" +
-                    (result.status().unreachable().isEmpty() ? "" : ", as there is no answer from " +
-                    String.join(", ", result.status().unreachable())));
+                output.progress("gavel hash: " + result.conclusion());
                 return Errors.FAILED;
             }
             return 0;

@@ -47,7 +47,7 @@ class VenueWatchTest
             assertVerdict(1, Level.WARNING, "Node 2 is down: the venue trades, but one more failure stops it.");
         assertEquals(List.of("Node 2 does not answer at c:9006.", "The builds are old on node 0, new on node 1."),
             verdict.reasons());
-        assertEquals("Start node 2. Leave the other nodes running.", verdict.nextStep());
+        assertEquals("Start node 2 on c. Leave the other nodes running.", verdict.nextStep());
     }
 
     @Test
@@ -203,7 +203,7 @@ class VenueWatchTest
         nodes[1] = null;
         nodes[2] = null;
         assertTrue(assertVerdict(0, Level.CRITICAL, "The venue has lost its quorum and does not trade.")
-            .nextStep().startsWith("Start node 1 and node 2"));
+            .nextStep().startsWith("Start node 1 on b and node 2 on c"));
         nodes[0] = null;
         assertVerdict(1, Level.CRITICAL, "No node answers: the venue is down, or can't be reached from here.");
     }
@@ -216,7 +216,7 @@ class VenueWatchTest
         nodes[2] = null;
         assertTrue(assertVerdict(0, Level.CRITICAL,
             "No node leads after a power cut or a rebuild, which may have lost the newest commands.")
-            .nextStep().startsWith("Start node 2 now."));
+            .nextStep().startsWith("Start node 2 on c now."));
     }
 
     @Test

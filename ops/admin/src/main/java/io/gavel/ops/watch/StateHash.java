@@ -111,8 +111,13 @@ public record StateHash(VenueStatus status, String hash, long eventSeq)
      */
     public boolean isMajorityEqual()
     {
+        return status.answers().size() * 2 > status.nodes().size() && areAnswersEqual();
+    }
+
+    private boolean areAnswersEqual()
+    {
         final List<NodeStatus> answers = status.answers();
-        return answers.size() * 2 > status.nodes().size() && answers.stream().allMatch(node -> isDone(node) &&
+        return answers.stream().allMatch(node -> isDone(node) &&
             node.stateHash().equals(answers.get(0).stateHash()) &&
             node.stateHashLogPosition() == answers.get(0).stateHashLogPosition());
     }
@@ -135,8 +140,31 @@ public record StateHash(VenueStatus status, String hash, long eventSeq)
                 ", state hash " + node.stateHash() + " at log position " + node.stateHashLogPosition()))
                 .orElse("UNREACHABLE")).append('\n');
         }
-        return text.append(areEqual() ? "all nodes agree" : isAnyDifferent() ? "the nodes do NOT agree" :
-            "not every node has given this hash").toString();
+        return text.append(conclusion()).toString();
+    }
+
+    /** Whether the nodes agree, and which of them did not answer. */
+    public String conclusion()
+    {
+        if (status.unreachable().isEmpty())
+        {
+            if (areEqual())
+            {
+                return "all nodes agree";
+            }
+            return isAnyDifferent() ? "the nodes do NOT agree" : "not every node has given this hash";
+        }
+        final String silent = String.join(" and ", status.unreachable()) + " did not answer";
+        if (status.answers().size() < 2)
+        {
+            return silent + ", so there is nothing to compare";
+        }
+        if (isAnyDifferent())
+        {
+            return silent + "; the other nodes do NOT agree";
+        }
+        return silent + (areAnswersEqual() ? "; the other nodes agree" :
+            "; not every other node has given this hash yet");
     }
 
     private boolean isAnyDifferent()

@@ -380,7 +380,8 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
 
     private static String dead(final Sample sample)
     {
-        return sample.nodes().stream().filter(node -> !node.isReachable()).map(node -> "node " + node.nodeId())
+        return sample.nodes().stream().filter(node -> !node.isReachable()).map(Sample.Node::nodeId)
+            .map(id -> "node " + id + " on " + sample.status().members().nodes().get(id).host())
             .collect(Collectors.joining(" and "));
     }
 

@@ -101,8 +101,18 @@ class StateHashTest
         assertFalse(two.areEqual());
         assertTrue(two.isMajorityEqual());
         assertEquals("state hash 00000000000000ff: node 0 equal, node 1 equal, node 2 does not answer", two.line());
-        assertTrue(two.text().endsWith("UNREACHABLE\nnot every node has given this hash"), two::text);
+        assertTrue(two.text().endsWith("\nnode 2 (127.0.0.1:1024) did not answer; the other nodes agree"), two::text);
+        assertTrue(hash(254, up, up, down).text().endsWith("did not answer; the other nodes do NOT agree"));
+        assertTrue(hash(255, up, down).text().endsWith("did not answer, so there is nothing to compare"));
         assertFalse(hash(255, up, down).isMajorityEqual(), "one of two is no majority");
+    }
+
+    @Test
+    void shouldNotSayThatTheOthersAgreeBeforeTheyHaveTheHash() throws InterruptedException
+    {
+        show("00000000000000ff", REPORT_SEQ - 1);
+        final String text = hash(255, up, up, down).text();
+        assertTrue(text.endsWith("did not answer; not every other node has given this hash yet"), text);
     }
 
     @Test
