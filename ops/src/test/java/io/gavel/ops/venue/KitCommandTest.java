@@ -60,7 +60,7 @@ class KitCommandTest
                 folder.resolve("certificates.pem"));
             final Path market = Files.writeString(folder.resolve("market.yaml"), """
                 assets: [{symbol: USD, decimals: 4}]
-                instruments: [{symbol: AAPL, quote: USD, tick: 0.01, lot: 1}]
+                instruments: [{symbol: NOVA, quote: USD, tick: 0.01, lot: 1}]
                 participants: [{name: alice}]
                 accounts: [{name: alice}]
                 openingBalances: [{account: alice, asset: USD, amount: 1000}]
@@ -76,7 +76,8 @@ class KitCommandTest
             assertEquals(4, commands.size());
             for (final String command : commands)
             {
-                final Run run = Run.of(Run.words(command.substring("gavel ".length()).replace(
+                final Run run = Run.of(Run.words(command.substring("gavel ".length())
+                    .replace("SYMBOL buy QUANTITY PRICE", "NOVA buy 1 100").replace(
                     ". --password-file password",
                     "\"" + dir.resolve("kit") + "\" --password-file \"" + folder + "/secrets/alice.password\"")));
                 assertEquals(0, run.status(), command + ": " + run.err());

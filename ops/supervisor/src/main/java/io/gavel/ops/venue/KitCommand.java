@@ -46,12 +46,14 @@ public final class KitCommand extends GavelCommand
 
         ```sh
         curl --cacert certificates.pem %6$s/v1/time
-        gavel order new AAPL buy 1 100 --venue .%7$s
+        curl --cacert certificates.pem %6$s/v1/instruments
+        gavel order new SYMBOL buy QUANTITY PRICE --venue .%7$s
         gavel order list --venue .%7$s
         gavel order mass-cancel --venue .%7$s
         ```
 
-        The order is real: it buys 1 AAPL for at most 100. Choose a symbol and a price that suit this venue.
+        The second command lists the venue's instruments. Replace SYMBOL by one of their symbols, QUANTITY by how much
+        you want to buy, and PRICE by the most that you will pay for one unit. The order is real, and may trade.
         The last command cancels all your open orders. This one makes an API key for REST:
 
         ```sh
