@@ -45,6 +45,9 @@ public final class NodeErrors implements ErrorHandler
     // of these sentences, and the archive that was to send the copy says one of the others.
     private static final Pattern ABANDONED_COPY = Pattern.compile("ERROR - (log replication failed to stop|" +
         "no connection established for replayChannel=|stream closed before replay complete)");
+    // A reader asks for its old place, at which no event begins since a restore. It is refused, and goes back.
+    private static final Pattern STALE_PLACE =
+        Pattern.compile("ERROR - replayPosition=\\d+ \\([^)]*\\) does not point to a valid frame");
     private static final String NO_SPACE = "No space left on device";
     private static final String OTHERS = "other errors and warnings";
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
@@ -200,6 +203,7 @@ public final class NodeErrors implements ErrorHandler
         // A member in a container has no name while it is down.
         return error instanceof AeronEvent || error.getCause() instanceof UnknownHostException ||
             null != error.getMessage() && ABANDONED_COPY.matcher(error.getMessage()).lookingAt() ||
+            null != error.getMessage() && STALE_PLACE.matcher(error.getMessage()).lookingAt() ||
             null != error.getMessage() && EARLY_CATCH_UP.matcher(error.getMessage()).find() ||
             error instanceof AeronException aeron && AeronException.Category.WARN == aeron.category();
     }

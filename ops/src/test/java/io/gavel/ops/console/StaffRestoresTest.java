@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 import static io.gavel.ops.backup.RestoredVenue.PASSWORD;
 import static io.gavel.ops.console.Visitor.json;
@@ -109,6 +110,27 @@ class StaffRestoresTest
             assertTrue(status.contains("has reset a colleague's password"), status);
             assertFalse(status.contains("no longer hold") || status.contains("until an operator opens it"), status);
         });
+    }
+
+    @Test
+    void shouldCauseNoErrorOfANodeByReadingOnAfterARestore() throws IOException
+    {
+        final Path backup = venue.copy("backup");
+        venue.ok("asset add LOST --why lost");
+        final Visitor before = enrol("dora");
+        await().atMost(Duration.ofMinutes(1)).until(() -> !before.audited("lost").isEmpty());
+        console.close();
+        venue.restore(backup, "--closed");
+        // The new events reach beyond the console's place, which then lies amid one of them.
+        venue.ok("open --why restore");
+        IntStream.range(0, 12).forEach(i -> venue.ok("asset add NEW" + i + " --why since"));
+
+        startConsole();
+
+        final Visitor after = enrol("ben");
+        await().atMost(Duration.ofMinutes(1)).until(() -> !after.audited("since").isEmpty());
+        final JsonNode node = venue.run("status --json").json().at("/nodes/0");
+        assertEquals("", node.get("lastError").asText());
     }
 
     @Test
