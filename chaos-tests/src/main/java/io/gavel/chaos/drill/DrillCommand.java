@@ -53,7 +53,8 @@ public final class DrillCommand extends GavelCommand
     private static final int ROUNDS_MAX = 100_000;
 
     @Parameters(paramLabel = "NAME", arity = "0..*",
-        description = "Drills' names; or 'list' to list them, or 'all' for one after the other.")
+        description = "The names of the drills to run. 'list' lists the drills, and 'all' runs them one after the " +
+            "other.")
     private List<String> names;
 
     @Option(names = "--rounds", paramLabel = "N", defaultValue = "1",
@@ -64,7 +65,8 @@ public final class DrillCommand extends GavelCommand
         description = "Repeat rounds of each drill for this time, in place of a number of them.")
     private Duration duration;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Of everything random (default: a new one, printed).")
+    @Option(names = "--seed", paramLabel = "N", description = "The seed of all random choices (default: a new one, " +
+        "which is printed).")
     private Long seed;
 
     @Option(names = "--report", paramLabel = "DIR",
@@ -75,7 +77,8 @@ public final class DrillCommand extends GavelCommand
     private boolean isKept;
 
     @Option(names = "--durability", paramLabel = "MODE",
-        description = "Of the nodes: sync or page-cache (default: sync, as init sets it; power-cut runs both).")
+        description = "The nodes' durability: sync or page-cache (default: sync, as init sets it; power-cut runs " +
+            "both).")
     private String durability;
 
     @Option(names = "--from", paramLabel = "DIR",

@@ -21,7 +21,8 @@ import java.io.IOException;
 
 /** Shows and drops the names for which the nodes keep log and events. */
 @Command(name = "consumer",
-    description = "List or remove the consumers: backups and services for which the nodes keep old events.",
+    description = "List or remove consumers. A consumer is a backup or a service that reads the venue's events, and " +
+        "the nodes keep old events until it has read them.",
     subcommands = {ConsumerCommand.ListCommand.class, ConsumerCommand.ForgetCommand.class})
 public final class ConsumerCommand extends CommandGroup
 {
@@ -56,8 +57,8 @@ public final class ConsumerCommand extends CommandGroup
     }
 
     @Command(name = "forget",
-        description = "Stop keeping old data for a backup or a service, so that the nodes may delete what it has " +
-            "not yet read.",
+        description = "Remove a backup or a service from the list of those for which the nodes keep old events. The " +
+            "nodes may then delete events that it has not yet read.",
         footer = {"",
             "If the backup or service is still running, it registers again within seconds. A node that is down now",
             "learns of the change from the other nodes."})

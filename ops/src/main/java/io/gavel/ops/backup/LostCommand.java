@@ -27,7 +27,8 @@ import java.util.stream.Collectors;
 
 /** Lists the restrictions that the last restore has lost, and repeats them. */
 @Command(name = "lost",
-    description = "List the halts and other restrictions that a restored backup lacks, or impose them again.",
+    description = "After a restore, list the halts and other restrictions that were imposed after the backup was " +
+        "made, and so were lost. With --repeat, impose them again.",
     footer = {"",
         "The command finds only the restrictions that are recorded in the directories of --from. ./gavel status",
         "shows a warning until you have imposed them again with --repeat."})

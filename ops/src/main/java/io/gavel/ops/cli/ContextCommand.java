@@ -19,8 +19,9 @@ import java.util.Objects;
 public final class ContextCommand extends CommandGroup
 {
     @Command(name = "add",
-        description = "Save a venue's addresses and passwords under a name. The passwords are those in the venue's " +
-            "file, and that of --participant, which is asked for if it is not known.")
+        description = "Save a venue's addresses and passwords under a name, so that later commands can use them. The " +
+            "passwords are copied from the venue's file. The password of --participant is saved too, and asked for " +
+            "if it is not known.")
     static final class Add extends VenueCommand
     {
         @Parameters(index = "0", paramLabel = "NAME", description = "The name of the new context.")

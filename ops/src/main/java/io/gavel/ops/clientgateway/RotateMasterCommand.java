@@ -30,8 +30,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** Seals the secret of each HMAC key for a new master key. Each key is one command, so it may be ended at any time. */
 @Command(name = "rotate-master",
-    description = "Encrypt the stored secrets of all HMAC API keys for a new master key. The secrets that traders " +
-        "use do not change.",
+    description = "Change the master key, with which the secrets of HMAC API keys are encrypted in storage. The " +
+        "secrets that traders use do not change.",
     footer = {"", "First restart each client gateway with --master-key-file NEW --previous-master-key-file OLD. If " +
         "this command is interrupted, run it again."})
 final class RotateMasterCommand extends OperatorCommand

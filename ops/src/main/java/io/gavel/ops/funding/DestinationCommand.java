@@ -126,8 +126,8 @@ final class DestinationCommand extends CommandGroup
     }
 
     @Command(name = "remove",
-        description = "Remove an address that a trader has registered for withdrawals. No further withdrawal to it " +
-            "can start to be paid.")
+        description = "Remove an address that a trader has registered for withdrawals. Withdrawals to it are no " +
+            "longer paid, unless their payment has already begun.")
     static final class Remove extends OfTrader
     {
         @Mixin

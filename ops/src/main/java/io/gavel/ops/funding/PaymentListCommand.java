@@ -30,8 +30,8 @@ import java.util.function.LongFunction;
 
 /** Lists payments. */
 @Command(name = "list",
-    description = "List the deposits and withdrawals that are still in progress. With a trader as --participant, " +
-        "list all of that trader's, including finished ones.")
+    description = "List the deposits and withdrawals that are still in progress. If --participant names a trader, " +
+        "list all of that trader's deposits and withdrawals, including finished ones.")
 final class PaymentListCommand extends QueryCommand
 {
     private static final int ROWS = 1_000;

@@ -24,7 +24,8 @@ import java.util.List;
 /** Puts payments on their side of the splits and dividends. */
 @Command(name = "place",
     description = "After a restore from a backup, tell the venue whether deposits and withdrawals were made before " +
-        "or after a split, a dividend or a change of symbol.",
+        "or after a corporate action, such as a split. The venue needs to know, because the action changes what a " +
+        "payment's amount or symbol means.",
     footer = {"",
         "The venue then corrects the accounts' shares and dividends. It is safe to repeat this command, even with a",
         "different --before or --last."})

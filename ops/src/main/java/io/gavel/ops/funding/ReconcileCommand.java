@@ -43,7 +43,7 @@ import java.util.concurrent.CompletableFuture;
 /** Tells a restored venue what a custodian or staff has done, so that nothing is paid twice and no deposit is lost. */
 @Command(name = "reconcile",
     description = "After a restore from a backup, tell the venue which deposits and withdrawals were really made. " +
-        "They come from a CSV file of the custodian (the bank or wallet service) or of staff.",
+        "The command reads them from a CSV file, which staff or the custodian (the bank or wallet service) provide.",
     footer = {"",
         "It is safe to repeat this command. Run it without --end first, and check that the withdrawals that it lists",
         "as unpaid really are unpaid. docs/operating/payments-after-a-restore.md describes the file's columns."})

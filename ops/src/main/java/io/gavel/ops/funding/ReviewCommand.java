@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
 
 /** Staff's part of the wait after a restore. */
 @Command(name = "review",
-    description = "After a restore from a backup, list the withdrawals that wait to be checked. With --end, record " +
-        "that staff have checked them.",
+    description = "List the withdrawals that are on hold after a restore from a backup, because they may have been " +
+        "paid already. With --end, record that staff have checked them.",
     footer = {
         "",
         "Before --end, book what staff has paid by hand (funding reconcile --own), and repeat the declines,",

@@ -27,8 +27,8 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /** Shows an ITCH feed to a person. */
-@Command(name = "listen", description = "Show the ITCH feed's messages in plain words, or a symbol's book, until " +
-    "Ctrl-C. With --json, one document on each line.")
+@Command(name = "listen", description = "Print the ITCH market data feed's messages in plain words, or one symbol's " +
+    "order book, until you press Ctrl-C. With --json, each line is a JSON document.")
 final class ListenCommand extends VenueCommand
 {
     private static final int DEPTH_DEFAULT = 10;

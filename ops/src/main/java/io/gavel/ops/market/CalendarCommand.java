@@ -70,8 +70,8 @@ public final class CalendarCommand extends CommandGroup
 
     /** Shows what they come to. */
     @Command(name = "show",
-        description = "Show the groups of instruments that have a trading calendar, and the next change of phase of " +
-            "each.")
+        description = "Show the groups of instruments that have a trading calendar, and when each group next changes " +
+            "its trading phase, for example from auction to continuous trading.")
     static final class Show extends QueryCommand
     {
         @Override

@@ -7,7 +7,8 @@ import picocli.CommandLine.Command;
 
 /** Ends the day by hand. */
 @Command(name = "close-day",
-    description = "End the trading day now. DAY orders expire; daily limits and client order ids start anew.")
+    description = "End the trading day now. DAY orders expire, daily limits are reset, and client order ids may be " +
+        "used again.")
 public final class CloseDayCommand extends ChangeCommand
 {
     @Override

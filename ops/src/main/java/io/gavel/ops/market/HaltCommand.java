@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 
 /** Halts trading. */
 @Command(name = "halt",
-    description = "Halt trading in one instrument or in all. Until it resumes, only cancels are accepted.")
+    description = "Halt trading in one instrument or in all. During a halt, traders can only cancel orders.")
 public final class HaltCommand extends UrgentCommand
 {
     @Mixin

@@ -93,8 +93,8 @@ public final class PhaseCommand extends QueryCommand
 
     /** Puts a group into a phase. */
     @Command(name = "set",
-        description = "Put a group of instruments into a trading phase now. The next change in the group's calendar " +
-            "still takes place.")
+        description = "Put a group of instruments into a trading phase now, such as an auction. The next change that " +
+            "the group's calendar schedules still takes place.")
     static final class Set extends ChangeCommand
     {
         @Parameters(index = "0", paramLabel = "GROUP", description = "0 to 255, or all.")

@@ -12,7 +12,7 @@ import java.time.Duration;
 /** Ends a halt. */
 @Command(
     name = "resume",
-    description = "End the halt of an instrument or the market, with an auction first or at once.")
+    description = "End the halt of an instrument or the market. Trading restarts at once, or with an auction.")
 public final class ResumeCommand extends UrgentCommand
 {
     @Mixin

@@ -295,8 +295,8 @@ public final class MembersCommand extends CommandGroup
     }
 
     @Command(name = "resume",
-        description = "Finish a change of the venue's hosts that was interrupted, or undo it if no node has started " +
-            "with the new list of hosts.",
+        description = "Finish an interrupted change of the venue's hosts. If no node has started with the new list " +
+            "of hosts yet, the change is undone instead.",
         footer = {"",
             "This command also starts nodes that are waiting to hear from their standby region. Use it for that only",
             "if you know that the standby region has not taken over (by ./gavel promote)."})

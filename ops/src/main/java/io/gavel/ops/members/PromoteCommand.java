@@ -25,7 +25,8 @@ import java.util.stream.IntStream;
 
 /** Has the standby region take over from a region that is lost. */
 @Command(name = "promote",
-    description = "Have the venue's standby region take over. Whatever it has not yet copied is lost.",
+    description = "Have the standby region, the venue's copy at another site, take over. Orders and trades that it " +
+        "has not yet copied are lost.",
     footer = {"",
         "The command first stops, permanently, those nodes of the old region that it can reach. The other old nodes",
         "stop as soon as they reach the new region, and can't start before they have reached it. If ./gavel up runs",

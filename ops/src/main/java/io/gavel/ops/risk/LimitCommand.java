@@ -184,8 +184,8 @@ public final class LimitCommand extends CommandGroup
     }
 
     @Command(name = "use",
-        description = "Show how much is used of each risk limit that is an amount of money. Traders see only their " +
-            "own limits.")
+        description = "For each risk limit that is an amount of money, show how much of it is used. Traders see only " +
+            "their own limits.")
     static final class Use extends VenueCommand
     {
         @Option(names = "--of", paramLabel = "NAME", description = "Only of this participant and its accounts.")

@@ -175,7 +175,8 @@ public final class AccountCommand extends CommandGroup
     }
 
     /** Gives an account another status. */
-    @Command(name = "status", description = "Give an account another status. A closed account cannot be opened again.")
+    @Command(name = "status", description = "Change an account's status, for example to suspend or close it. A " +
+        "closed account cannot be opened again.")
     static final class Status extends ChangeCommand
     {
         @Parameters(index = "0", paramLabel = "ACCOUNT", description = AccountArgument.HELP)

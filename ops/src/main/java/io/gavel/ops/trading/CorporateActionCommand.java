@@ -94,7 +94,8 @@ public final class CorporateActionCommand extends CommandGroup
 
     /** Pays a dividend. */
     @Command(name = "dividend",
-        description = "Pay each holder an amount for each share. Each holder's total is rounded down.")
+        description = "Pay a dividend: each holder of a share gets an amount for each share held. Each holder's " +
+            "total is rounded down.")
     static final class Dividend extends OfAsset
     {
         @Parameters(index = "1", paramLabel = "AMOUNT",

@@ -153,7 +153,8 @@ public final class InstrumentCommand extends CommandGroup
 
     /** Moves an instrument, or changes its steps. */
     @Command(name = "set", description =
-        "Change an instrument's group, fee class, tick or lot. A new tick or lot cancels its open orders.")
+        "Change an instrument's group, fee class, tick size or lot size. Changing the tick size or the lot size " +
+        "cancels the instrument's open orders.")
     static final class Set extends OperatorCommand
     {
         @Parameters(index = "0", paramLabel = "SYMBOL", description = "The instrument's symbol.")

@@ -164,8 +164,8 @@ public final class ParticipantCommand extends CommandGroup
         }
     }
 
-    @Command(name = "password", description = "Change a password; the new one is asked for, or read from standard " +
-        "input. The participant's other sessions end.")
+    @Command(name = "password", description = "Change a participant's password, and end its other sessions. The new " +
+        "password is asked for, or read from standard input.")
     static final class Password extends VenueCommand
     {
         @Mixin
@@ -263,8 +263,8 @@ public final class ParticipantCommand extends CommandGroup
     }
 
     @Command(name = "terms",
-        description = "List the participants that have a legal entity identifier (LEI), or whose orders must " +
-            "include certain details.")
+        description = "List each participant's legal entity identifier (LEI), and the details that its orders must " +
+            "include, such as the client. Participants with neither are left out.")
     static final class ListTerms extends QueryCommand
     {
         @Mixin

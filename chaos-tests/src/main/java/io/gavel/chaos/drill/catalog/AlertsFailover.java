@@ -59,8 +59,8 @@ final class AlertsFailover implements AutoCloseable
     static Drill drill()
     {
         return new Drill("alerts-failover",
-            "kill -9 and SIGSTOP of gateways that share their alerts, and a crash of their PostgreSQL; each trigger " +
-            "comes once",
+            "Kills and freezes gateways that share their price alerts, and crashes their PostgreSQL. Each triggered " +
+            "alert arrives once.",
             TAKEOVER_SECONDS, stage ->
             {
                 try (AlertsFailover failover = new AlertsFailover(stage))

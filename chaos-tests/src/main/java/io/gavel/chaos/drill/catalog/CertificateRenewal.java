@@ -44,7 +44,8 @@ final class CertificateRenewal
     static Drill drill()
     {
         return new Drill("certificate-renewal",
-            "a half-copied certificate, then a renewal, under SDK, HTTPS and FIX clients over TLS; none is cut off",
+            "Installs a half-copied certificate and then a renewed one, while SDK, HTTPS and FIX clients use TLS. No " +
+            "client is cut off.",
             3, CertificateRenewal::run)
             .ownVenue(() ->
                 new VenueContext().withGateway(false).withClientGateway("--requests=0").withFix().withAuthority())

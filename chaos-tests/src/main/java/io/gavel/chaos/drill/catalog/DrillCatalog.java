@@ -25,28 +25,31 @@ public final class DrillCatalog
 
     private static final List<Drill> DRILLS = List.of(
         new Drill("leader-kill",
-            "kill -9 of the leader; the others elect one, the killed node comes back and catches up",
+            "Kills the leader. The other nodes elect a new one, and the killed node restarts and catches up.",
             3, KillDrills::leader).medianBound(1),
         new Drill("all-nodes-kill",
-            "kill -9 of all nodes at once; they come back by snapshot and log, and clients resume",
+            "Kills all nodes at once. They recover from their snapshots and logs, and the clients carry on.",
             20, KillDrills::allNodes),
         // What comes after it starts from a snapshot.
         new Drill("snapshot-under-load",
-            "a snapshot on every node while brokers trade; then a node is killed and starts from it",
+            "Takes a snapshot on every node during trading. Then a node is killed, and restarts from its snapshot.",
             3, UpkeepDrills::snapshot),
-        new Drill("follower-kill", "kill -9 of a follower; nobody notices, and it comes back and catches up",
+        new Drill("follower-kill", "Kills a follower. Clients notice nothing, and the node restarts and catches up.",
             1, KillDrills::follower),
         new Drill("two-nodes-kill",
-            "kill -9 of the leader and a follower at once; no command is answered until one is back",
+            "Kills the leader and a follower at once. No command is answered until one of them is back.",
             15, KillDrills::twoNodes),
         new Drill("gateway-kill",
-            "kill -9 of the gateway; trading goes on, and its books equal the engine's when it is back",
+            "Kills the market data gateway. Trading goes on, and the restarted gateway's order books equal the " +
+            "engine's.",
             1, KillDrills::gateway),
         new Drill("client-gateway-kill",
-            "kill -9 of the client gateway, at times with the leader or its files; HTTP clients resend, ask and resume",
+            "Kills the client gateway, at times with the leader or with the loss of its files. HTTP clients retry, " +
+            "ask for their orders and carry on.",
             30, KillDrills::clientGateway).ownVenue(() -> new VenueContext().withClientGateway("--requests=0")),
         new Drill("fix-gateway-kill",
-            "kill -9 of the client gateway under FIX sessions, at times with the leader; QuickFIX/J initiators resume",
+            "Kills the client gateway during FIX sessions, at times with the leader. The QuickFIX/J clients resume " +
+            "their sessions.",
             30, KillDrills::fixGateway).ownVenue(() -> new VenueContext().withClientGateway().withFix()),
         OutsideBroker.drill(),
         CertificateRenewal.drill(),
@@ -58,83 +61,94 @@ public final class DrillCatalog
         ItchFeed.drill(),
         HostileBytes.drill(),
         new Drill("broker-kill",
-            "kill -9 of a broker with a journal; then of a retail broker, its PostgreSQL and the leader, amid " +
-            "corporate actions",
+            "Kills a trading program that keeps a journal. Then it kills a retail broker, the broker's PostgreSQL " +
+            "and the leader during corporate actions.",
             1, stage ->
             {
                 KillDrills.broker(stage);
                 RetailKills.run(stage);
             }),
         new Drill("kill-during-election",
-            "kill -9 of the leader, and of another node while they elect; the first comes back, and the rest elect",
+            "Kills the leader, and then another node during the election. The old leader restarts, and the running " +
+            "nodes elect a leader.",
             15, KillDrills::duringElection),
         new Drill("kill-while-recovering",
-            "kill -9 of a node, and twice more while it recovers; the others go on, and it comes back",
+            "Kills a node, and kills it twice more while it recovers. The other nodes go on, and the node comes back.",
             3, KillDrills::whileRecovering),
         new Drill("kill-during-snapshot",
-            "kill -9 of a follower, and then of the leader, while they take a snapshot; the next one is whole",
+            "Kills a follower and then the leader while they take a snapshot. The next snapshot is intact.",
             5, UpkeepDrills::killDuringSnapshot),
         new Drill("rolling-restart",
-            "every node is ended and started again, one after the other, the leader last, under load",
+            "Restarts the nodes one after the other during trading, the leader last.",
             3, UpkeepDrills::restart),
         RollingUpgrade.toNextBuild(),
         new Drill("flipped-byte-in-snapshot",
-            "a stopped node's newest snapshot is changed by one byte: the node refuses it, the others trade on",
+            "Changes one byte of a stopped node's newest snapshot. The node refuses the snapshot, and the other " +
+            "nodes go on trading.",
             3, stage -> FlippedByte.run(stage, FlippedByte::inSnapshot)),
         new Drill("flipped-byte-in-log",
-            "a stopped node's log is changed by one byte behind its snapshot: the node refuses it, the others trade on",
+            "Changes one byte of a stopped node's log, after its snapshot. The node refuses the log, and the other " +
+            "nodes go on trading.",
             3, stage -> FlippedByte.run(stage, FlippedByte::inLog)),
-        new Drill("flipped-byte-in-recording-log", "a stopped node's list of terms and snapshots is changed by one " +
-            "byte: the node refuses it, the others trade on",
+        new Drill("flipped-byte-in-recording-log", "Changes one byte of a stopped node's list of terms and " +
+            "snapshots. The node refuses the list, and the other nodes go on trading.",
             3, stage -> FlippedByte.run(stage, FlippedByte::inRecordingLog)),
         new Drill("rebuild-node-under-load",
-            "a follower is killed and its files taken away; it is rebuilt from the others while they trade",
+            "Kills a follower and removes its files. The node is rebuilt from the other nodes while they trade.",
             1, CopyDrills::rebuildNode),
         new Drill("kill-during-restore",
-            "kill -9 of a restore, again and again; no directory is half made, and the same command then succeeds",
+            "Kills a running restore again and again. No directory is left half made, and the same command then " +
+            "succeeds.",
             1, KillDuringRestore::run),
         new Drill("leader-pause",
-            "SIGSTOP of the leader for 0.5, 3 and 15 s; after the last its process ends, and is started again",
+            "Freezes the leader for 0.5, 3 and 15 s. After the longest pause, its process ends and is restarted.",
             3, stage -> PauseDrills.pause(stage, true)),
         new Drill("follower-pause",
-            "SIGSTOP of a follower for 0.5, 3 and 15 s; after the last its process ends, and is started again",
+            "Freezes a follower for 0.5, 3 and 15 s. After the longest pause, its process ends and is restarted.",
             1, stage -> PauseDrills.pause(stage, false)),
         new Drill("pause-storm",
-            "SIGSTOP of every node for 0.1 to 2.5 s, again and again for 15 s; then kill -9 of all, and a start",
+            "Freezes every node for 0.1 to 2.5 s, again and again for 15 s. Then it kills and restarts all nodes.",
             20, PauseDrills::storm),
         partition("partition-leader",
-            "cut the leader off, by chance from everybody or from the nodes alone; the others elect one",
+            "Cuts the leader off, either from everybody or only from the other nodes. Those nodes elect a new leader.",
             NetworkDrills::cutLeader),
-        partition("partition-follower", "cut a follower off; nobody sees it, and it catches up",
+        partition("partition-follower", "Cuts a follower off from the network. Clients notice nothing, and the node " +
+            "catches up afterwards.",
             NetworkDrills::cutFollower),
-        partition("one-way-cut-out", "nobody hears the leader, which hears all; the others elect one",
+        partition("one-way-cut-out", "Drops all that the leader sends, while it still receives. The other nodes " +
+            "elect a new leader.",
             stage -> NetworkDrills.cutOneWay(stage, Direction.OUT)),
-        partition("one-way-cut-in", "the leader hears nobody, and all hear it; it gives up, and another is elected",
+        partition("one-way-cut-in", "Drops all that is sent to the leader, while it can still send. It steps down, " +
+            "and another node is elected.",
             stage -> NetworkDrills.cutOneWay(stage, Direction.IN)),
         partition("flapping-link",
-            "the link of a node goes and comes six times, by chance for 0.1 to 1.2 s; it settles",
+            "Cuts and restores a node's network link six times, for 0.1 to 1.2 s each. The cluster then settles.",
             NetworkDrills::flap),
         partition("partition-majority",
-            "cut all nodes off from each other for 4 s: no command is answered; when they are back, all are",
+            "Cuts all nodes off from each other for 4 s. No command is answered meanwhile, and all are answered " +
+            "afterwards.",
             NetworkDrills::cutMajority),
-        new Drill("packet-loss", "every node loses 5 % of what it sends, and of the answers to it; trading goes on",
+        new Drill("packet-loss", "Drops 5 % of the packets that each node sends, and of the answers to them. Trading " +
+            "goes on.",
             MAJORITY_GOES_ON, NetworkDrills::losePackets).withFaultMakers(),
-        new Drill("packet-delay", "every node sends 10 to 15 ms late, and out of order; trading goes on",
+        new Drill("packet-delay", "Delays each node's packets by 10 to 15 ms, and reorders them. Trading goes on.",
             MAJORITY_GOES_ON, NetworkDrills::delayPackets).withFaultMakers(),
         fullDisk("full-disk-follower", "a follower", false),
         fullDisk("full-disk-leader", "the leader", true),
-        new Drill("slow-disk", "a node syncs each write, and its disk takes 40 a second; trading goes on, and it " +
-            "catches up", 5, MachineDrills::slowDisk)
+        new Drill("slow-disk", "Slows a node's disk to 40 writes a second, while the node syncs each write. Trading " +
+            "goes on, and the node catches up.", 5, MachineDrills::slowDisk)
             // Of nodes whose data are on a real disk.
             .ownVenue(VenueContext::new)
             .unavailable(() -> SlowDisk.unavailable(Path.of(System.getProperty("java.io.tmpdir")))),
         clockJump("clock-jump-leader", "the leader", true),
         clockJump("clock-jump-follower", "a follower", false),
         new Drill("returning-leader",
-            "an old leader returns with a log that nobody committed, as the new one's only follower stands still",
+            "Brings back a former leader whose log has uncommitted entries, while the new leader's only follower is " +
+            "frozen.",
             20, ReturningLeader::run).withFaultMakers(),
         new Drill("backup-restore",
-            "three nodes with a backup are killed and deleted under load, and restored onto blank directories",
+            "Kills three nodes during trading and deletes their data. Then it restores them from a backup into empty " +
+            "directories.",
             60, BackupRestore::run)
             // Only trades along: the drill's own venue loses on purpose what the backup does not have yet.
             .ownVenue(() -> new VenueContext().nodes(1).withGateway(false)),
@@ -155,10 +169,12 @@ public final class DrillCatalog
         KafkaExport.drill(),
         Unattended.drill(),
         new Drill("purge-under-load",
-            "the log behind two snapshots is purged while brokers trade; then nodes are killed and start again",
+            "Deletes the part of the log that two snapshots cover, during trading. Then nodes are killed, and start " +
+            "again.",
             20, CopyDrills::purge).ownVenue(VenueContext::new),
         new Drill("blank-node-after-purge",
-            "a follower is started blank after a purge and does not catch up; it is rebuilt from the others",
+            "Starts a follower without data after the old log was deleted, so that it cannot catch up. Then it is " +
+            "rebuilt from the other nodes.",
             3, CopyDrills::blankNode).ownVenue(VenueContext::new));
 
     private DrillCatalog()
@@ -173,16 +189,16 @@ public final class DrillCatalog
 
     private static Drill fullDisk(final String name, final String whose, final boolean isLeader)
     {
-        return new Drill(name, "the disk of " + whose +
-            " is filled under load; the node stops and says so, is given space, and catches up",
+        return new Drill(name, "Fills the disk of " + whose +
+            " during trading. The node stops and says why, and catches up once it has space again.",
             5, stage -> MachineDrills.fullDisk(stage, isLeader))
             .withFaultMakers().unavailable(SmallDisk::unavailable);
     }
 
     private static Drill clockJump(final String name, final String whose, final boolean isLeader)
     {
-        return new Drill(name, "the wall clock of " + whose +
-            " is set 1 h ahead, back, 1 h behind, and right; no session ends, and nobody is elected",
+        return new Drill(name, "Sets the clock of " + whose +
+            " an hour ahead and an hour behind, and corrects it each time. No session ends, and no election begins.",
             3, stage -> MachineDrills.clockJump(stage, isLeader))
             .withFaultMakers().unavailable(WallClock::unavailable);
     }

@@ -56,7 +56,8 @@ final class ElectionStates
     static Drill drill()
     {
         return new Drill("election-states",
-            "nodes are killed or held at seeded states of elections, over unanswered orders; 20 elections a round",
+            "Kills or holds nodes at random steps of an election, while orders wait for answers. A round has 20 " +
+            "elections.",
             BOUND_SECONDS, stage -> new ElectionStates(stage).run())
             .ownVenue(ElectionStates::venue).clients(new Clients(0, 0, COMMANDS_PER_SECOND, Build.own()))
             .withElectionTraps();

@@ -62,8 +62,8 @@ public final class FundingFaults
     public static Drill from(final Build bankBuild)
     {
         return new Drill(NAME,
-            "kill -9 of the leader, the client gateway and a custodian at each step of payments, and a restore; " +
-            "nothing is paid or credited twice", 60, stage -> run(stage, bankBuild))
+            "Kills the leader, the client gateway and a custodian at each step of a payment, and restores a backup. " +
+            "Nothing is paid or credited twice.", 60, stage -> run(stage, bankBuild))
             .venuePerRound(() -> new VenueContext().withClientGateway("--requests=0"))
             .clients(new Clients(0, 0, COMMANDS_PER_SECOND, Build.own()));
     }

@@ -41,14 +41,16 @@ final class HostDrills
     static Drill replaceHost()
     {
         return new Drill("replace-host",
-            "a dead host is replaced at another address, a running one too, and a third at its own; trading goes on",
+            "Replaces a dead host and a running host by hosts at new addresses, and a third host at its own address. " +
+            "Trading goes on.",
             ELECTION_SECONDS, HostDrills::replace).venuePerRound(() -> venue(3)).clients(clients())
             .onHosts(5, (hosts, context) -> place(hosts, context, 3));
     }
 
     static Drill resize()
     {
-        return new Drill("resize", "the venue goes from 1 node to 3, to 5 and to 3 others, and loses nothing",
+        return new Drill("resize", "Changes a venue from 1 node to 3, then to 5, and then to 3 other nodes. Nothing " +
+            "is lost.",
             STOP_SECONDS, HostDrills::resize).venuePerRound(() -> venue(1)).clients(clients())
             .onHosts(5, (hosts, context) -> place(hosts, context, 1));
     }

@@ -55,7 +55,8 @@ final class HostileBytes
     static Drill drill()
     {
         return new Drill("hostile-bytes",
-            "mutated messages to every port of every server, before and after a logon; none ends, and all answer",
+            "Sends corrupted messages to every port of every server, before and after a logon. All servers keep " +
+            "running and answering.",
             5, stage -> new HostileBytes(stage).run())
             .venuePerRound(VenuePorts::context).clients(new Clients(1, 1, COMMANDS_PER_SECOND, Build.own()))
             .unavailable(() -> Files.exists(Path.of("/proc/net/udp")) ? Optional.empty() :

@@ -56,7 +56,8 @@ final class ItchFeed
     static Drill drill()
     {
         return new Drill("itch-feed",
-            "two ITCH lines drop, double and reorder packets; kill -9 of a publisher and the leader; all books agree",
+            "Drops, duplicates and reorders packets on both lines of the ITCH feed, and kills a publisher and the " +
+            "leader. All order books agree.",
             10, ItchFeed::run).venuePerRound(() -> new VenueContext().withGateway(false));
     }
 

@@ -45,7 +45,8 @@ final class KafkaExport
     static Drill drill()
     {
         return new Drill("kafka-export",
-            "kill -9 of exporter, Kafka and leader, a takeover and a restore; a consumer reads each event once",
+            "Kills the exporter, Kafka and the leader, lets another exporter take over, and restores a backup. A " +
+            "consumer reads each event once.",
             60, KafkaExport::run).venuePerRound(() -> new VenueContext().withGateway(false));
     }
 

@@ -37,7 +37,8 @@ final class ManyFeeds
     static Drill drill()
     {
         return new Drill("many-feeds",
-            "kill -9 of a follower beside 100 feeds; it comes back and catches up, and each feed gets every event",
+            "Kills a follower while 100 programs read the venue's events. The node catches up, and each program gets " +
+            "every event.",
             3, ManyFeeds::run).clients(new Clients(0, 0, RATE_MAX, Build.own()))
             // As in production: the feeds' threads take turns with the nodes' here.
             .ownVenue(() -> new VenueContext().withGateway(false).nodeProperty("gavel.leader.heartbeat.timeout", "1s"));

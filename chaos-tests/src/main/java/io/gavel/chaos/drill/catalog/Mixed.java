@@ -24,8 +24,8 @@ public final class Mixed
     /** The drill's name. */
     public static final String NAME = "mixed";
 
-    private static final String WHAT = "two or three faults at once, amid snapshots: cuts, kills, pauses, power " +
-        "cuts, slow, full and blank disks, and more";
+    private static final String WHAT = "Causes two or three faults at once during snapshots, such as network cuts, " +
+        "kills, pauses, power cuts, and slow, full or empty disks.";
     // A node may take 10 s to close, a venue 20 s to start, and a client 10 s to give up a silent session.
     private static final int BOUND_SECONDS = 40;
     private static final int COMBINATIONS = 5;
@@ -46,7 +46,7 @@ public final class Mixed
     /** With the nodes of another build. Gateways, reporter and clients are of this one. */
     public static Drill from(final Build other)
     {
-        return onNodesOf(other.withDrills().classPath(), WHAT + ", on the nodes of " + other.name());
+        return onNodesOf(other.withDrills().classPath(), WHAT + " The nodes run " + other.name() + ".");
     }
 
     private static Drill onNodesOf(final List<Path> build, final String description)

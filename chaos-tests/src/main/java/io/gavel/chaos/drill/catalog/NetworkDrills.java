@@ -126,14 +126,16 @@ final class NetworkDrills
     /** Five in a hundred packets are lost where they are sent, and as many where they arrive. */
     static void losePackets(final DrillStage stage) throws Exception
     {
-        spoilPackets(stage, "every node loses 5 % of its packets",
+        spoilPackets(stage, "Drops 5 % of the packets that each node sends, and of the answers to them. Trading goes " +
+            "on.",
             node -> stage.faults().packets().lose(node, 0.05));
     }
 
     /** Every packet of a node is late, by times that differ, so that packets overtake each other. */
     static void delayPackets(final DrillStage stage) throws Exception
     {
-        spoilPackets(stage, "every node sends 10 to 15 ms late", node -> stage.faults().packets().delay(node, 10_000));
+        spoilPackets(stage, "Delays each node's packets by 10 to 15 ms, and reorders them. Trading goes " +
+            "on.", node -> stage.faults().packets().delay(node, 10_000));
     }
 
     private static void spoilPackets(final DrillStage stage, final String what, final IntConsumer worsen)

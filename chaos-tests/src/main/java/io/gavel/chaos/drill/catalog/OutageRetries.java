@@ -26,7 +26,7 @@ final class OutageRetries
     static Drill drill()
     {
         return new Drill("outage-retries",
-            "SIGSTOP of two nodes for 5 to 60 s under clients that retry; no call trades twice, or after its deadline",
+            "Freezes two nodes for 5 to 60 s while clients retry. No request trades twice, or after its deadline.",
             30, OutageRetries::run).ownVenue(() -> new VenueContext().withClientGateway("--requests=0").withFix());
     }
 

@@ -26,7 +26,7 @@ final class OutsideBroker
     static Drill drill()
     {
         return new Drill("outside-broker",
-            "kill -9 of the leader, the client gateway or both; a broker outside the firewall trades on over TLS",
+            "Kills the leader, the client gateway or both. A broker outside the firewall goes on trading over TLS.",
             30, OutsideBroker::run)
             .ownVenue(() -> new VenueContext().withGateway(false).withClientGateway("--tls-self-signed"))
             .clients(new Clients(0, 0, Integer.MAX_VALUE, Build.own(), Perimeter.outside()))

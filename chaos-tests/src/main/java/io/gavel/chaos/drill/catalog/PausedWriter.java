@@ -26,7 +26,8 @@ final class PausedWriter
     static Drill drill()
     {
         return new Drill("paused-writer",
-            "SIGSTOP of the client gateway that writes a shared PostgreSQL; the other one writes, and reports over FIX",
+            "Freezes the client gateway that writes to a shared PostgreSQL. The other gateway takes over the " +
+            "writing, and sends reports over FIX.",
             5, PausedWriter::run).venuePerRound(() -> new VenueContext().withGateway(false).withFix()).withDatabase()
             .clients(new Clients(0, FIX_TRADERS, RATE_MAX, Build.own()));
     }

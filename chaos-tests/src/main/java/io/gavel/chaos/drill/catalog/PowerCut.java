@@ -23,7 +23,8 @@ final class PowerCut
     static Drill drill()
     {
         return new Drill("power-cut",
-            "one node loses power, and nothing is lost; then all do: sync loses nothing, page-cache begins an epoch",
+            "Cuts the power of one node, which loses nothing, and then of all nodes. With durability sync nothing is " +
+            "lost; with page-cache the venue tells clients that commands may be lost.",
             60, PowerCut::run)
             .venuePerRound(() -> new VenueContext().withClientGateway("--requests=0").withFix())
             .clients(new Clients(0, 0, COMMANDS_PER_SECOND, Build.own()))

@@ -56,7 +56,8 @@ final class RegionLoss
     static Drill drill()
     {
         return new Drill("region-loss",
-            "a region is lost; one 20 ms away takes over, clients learn what is lost, and the old one takes no order",
+            "Takes a whole region down. A standby region 20 ms away takes over, clients learn what was lost, and the " +
+            "old region takes no more orders.",
             BOUND_SECONDS, stage -> new RegionLoss(stage).run()).venuePerRound(() -> HostDrills.venue(NODES))
             .clients(new Clients(0, 0, 50, Build.own())).onHosts(2 * NODES, (hosts, context) ->
             {

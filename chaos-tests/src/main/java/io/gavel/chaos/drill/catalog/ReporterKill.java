@@ -48,7 +48,8 @@ final class ReporterKill
     static Drill drill()
     {
         return new Drill("reporter-kill",
-            "kill -9 of a reporter, also within a day's files; they equal those of a reporter that lived",
+            "Kills a reporter, also while it writes a day's files. Its files equal those of a reporter that was not " +
+            "killed.",
             30, stage -> new ReporterKill(stage).run())
             .venuePerRound(() -> new VenueContext().withGateway(false).withReporter());
     }

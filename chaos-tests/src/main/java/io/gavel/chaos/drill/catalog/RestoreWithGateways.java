@@ -36,7 +36,8 @@ final class RestoreWithGateways
     static Drill drill()
     {
         return new Drill("restore-with-gateways",
-            "a restore loses trades; SDK, REST, stream and FIX clients go back by themselves, and miss nothing after",
+            "Restores a backup that lacks some trades. SDK, REST, stream and FIX clients adjust by themselves, and " +
+            "miss nothing afterwards.",
             60, RestoreWithGateways::run)
             .venuePerRound(() -> new VenueContext().withClientGateway("--requests=0").withFix())
             .clients(new Clients(0, 0, COMMANDS_PER_SECOND, Build.own()));

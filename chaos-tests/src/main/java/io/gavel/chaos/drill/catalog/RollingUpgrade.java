@@ -55,7 +55,8 @@ public final class RollingUpgrade
     private static Drill between(final Build older, final Supplier<Build> newer)
     {
         return new Drill(NAME,
-            "nodes and gateways get the next build under load, go back, and get it again; its rules are activated",
+            "Upgrades nodes and gateways during trading, rolls them back, and upgrades them again. Then it activates " +
+            "the new build's rules.",
             BOUND_SECONDS, stage -> new RollingUpgrade(stage, older, newer.get()).run())
             .venuePerRound(() -> Rollout.venueOn(older))
             .clients(new Clients(HTTP_TRADERS, FIX_TRADERS, COMMANDS_PER_SECOND_OF_EACH, older));

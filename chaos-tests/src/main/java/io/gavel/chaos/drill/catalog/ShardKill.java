@@ -70,7 +70,8 @@ final class ShardKill
     static Drill drill()
     {
         return new Drill("shard-kill",
-            "kill -9 of a whole shard, and of each leader, couriers and gateways during transfers, copies and moves",
+            "Kills a whole shard, each leader, couriers and gateways, while funds, settings and assets move between " +
+            "shards.",
             30, stage -> new ShardKill(stage).run())
             .venuePerRound(() -> ShardSteps.venue().couriers(2))
             .clients(new Clients(2, 2, COMMANDS_PER_SECOND_OF_EACH, Build.own()));

@@ -44,8 +44,8 @@ final class ShardRestore
     static Drill drill()
     {
         return new Drill("shard-restore",
-            "each shard is restored from a backup that lacks trades and transfers; reconciled, no money is made or " +
-            "lost",
+            "Restores each shard from a backup that lacks trades and transfers. Once the shards are reconciled, no " +
+            "money has been created or lost.",
             60, stage -> new ShardRestore(stage).run())
             .venuePerRound(ShardSteps::venue)
             .clients(new Clients(0, 0, COMMANDS_PER_SECOND_OF_EACH, Build.own()));

@@ -33,7 +33,8 @@ public final class ShardSplit
     public static Drill from(final Build older)
     {
         return new Drill(NAME,
-            "a trading venue is upgraded, gets a second shard and moves a share there; an old SDK goes on at shard 0",
+            "Upgrades a venue during trading, adds a second shard, and moves a share to it. A client with an old SDK " +
+            "goes on trading on shard 0.",
             5, stage -> run(stage, older))
             .venuePerRound(() -> Rollout.venueOn(older))
             .clients(new Clients(2, 2, COMMANDS_PER_SECOND_OF_EACH, older));

@@ -55,7 +55,8 @@ public final class ShardUpgrade
     /** The drill from another build to this one, or from this one to its {@link NextBuild}. */
     public static Drill from(final Build older)
     {
-        return new Drill(NAME, "two trading shards get the next build, with a kill switch engaged and funds in transit",
+        return new Drill(NAME, "Upgrades two shards during trading, while a kill switch is engaged and funds are on " +
+            "their way between the shards.",
             30, stage -> new ShardUpgrade(stage).run(older))
             .venuePerRound(() -> Rollout.venueOn(older).shards(2).eachShard((shard, id) -> Rollout.place(shard, older)))
             .clients(new Clients(1, 1, COMMANDS_PER_SECOND_OF_EACH, older));

@@ -48,7 +48,8 @@ public final class SmallPackets
     /** The drill's name. */
     public static final String NAME = "small-packets";
     private static final String WHAT =
-        "sweeps of 1,000 fills, new gateways, a backup and a rebuilt node pass a network that drops fragments";
+        "Runs orders with 1,000 fills, new gateways, a backup and a node's rebuild over a network that drops IP " +
+        "fragments";
     private static final String SYMBOL = "SWEEP";
     private static final int FILLS = 1_000;
     private static final int BOUND_SECONDS = 5;
@@ -62,14 +63,14 @@ public final class SmallPackets
 
     static Drill drill()
     {
-        return new Drill(NAME, WHAT + ", at an MTU of 1,280", BOUND_SECONDS, stage -> run(stage, null))
+        return new Drill(NAME, WHAT + ", at an MTU of 1,280.", BOUND_SECONDS, stage -> run(stage, null))
             .venuePerRound(() -> HostDrills.venue(3)).clients(HostDrills.clients())
             .onHosts(3, (hosts, context) -> HostDrills.place(hosts, context, 3));
     }
 
     static Drill inTunnels()
     {
-        return new Drill(NAME + "-wireguard", WHAT + ", inside WireGuard", BOUND_SECONDS, stage -> run(stage, null))
+        return new Drill(NAME + "-wireguard", WHAT + ", inside WireGuard.", BOUND_SECONDS, stage -> run(stage, null))
             .venuePerRound(() -> HostDrills.venue(3)).clients(HostDrills.clients()).onHosts(3, (hosts, context) ->
             {
                 hosts.addTunnels();
@@ -81,7 +82,7 @@ public final class SmallPackets
     /** On a venue whose log, events and snapshot another build has begun, on a network that passed fragments then. */
     public static Drill from(final Build older)
     {
-        return new Drill(NAME, WHAT + ", on a venue that " + older.name() + " made", BOUND_SECONDS,
+        return new Drill(NAME, WHAT + ", on a venue that " + older.name() + " made.", BOUND_SECONDS,
             stage -> run(stage, older)).venuePerRound(() -> venueOf(older)).clients(HostDrills.clients())
             .onHosts(3, (hosts, context) -> IntStream.range(0, 3)
             .forEach(host -> hosts.place(host, context.node(host))));

@@ -59,7 +59,8 @@ final class Unattended
     static Drill drill()
     {
         return new Drill("unattended",
-            "thirty short days with kills and small retention; then a blank node, blank gateways and a restore work",
+            "Runs thirty short trading days with kills, keeping little old data. Then it checks that an empty node, " +
+            "empty gateways and a restore still work.",
             60, stage -> new Unattended(stage).run())
             .venuePerRound(() -> new VenueContext().withClientGateway("--requests=0").withFix().withReporter()
                 // Bursts on a busy machine are not to be taken for a dead leader.

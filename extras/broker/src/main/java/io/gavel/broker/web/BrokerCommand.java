@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "broker",
     synopsisSubcommandLabel = "COMMAND",
-    description = "Run a retail broker, which trades for its customers in one account at each venue.",
+    description = "Run a retail broker. It has one account at each venue, in which it trades for all of its customers.",
     subcommands = BrokerCommand.Serve.class)
 public final class BrokerCommand
 {

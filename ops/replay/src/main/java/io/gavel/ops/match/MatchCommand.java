@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "match",
     mixinStandardHelpOptions = true,
-    description = "Run a file of orders through the matching engine alone, or check it against a simple one.",
+    description = "Run a file of orders through the matching engine alone, or test it on random orders.",
     footer = {
         "",
         "The flow is CSV:    " + FlowCommand.HEADER,

@@ -116,8 +116,8 @@ public final class CertificateCommand extends CommandGroup
         }
     }
 
-    @Command(name = "renew", description = "Issue the servers' certificates again, for the same names and keys. " +
-        "A running server takes its new file within seconds.")
+    @Command(name = "renew", description = "Renew the servers' TLS certificates, with the same host names and keys. " +
+        "A running server loads its new certificate within seconds.")
     static final class Renew extends InFolder
     {
         @Option(names = "--days", defaultValue = "" + Authority.SERVER_DAYS, paramLabel = "N",
@@ -197,8 +197,8 @@ public final class CertificateCommand extends CommandGroup
         }
     }
 
-    @Command(name = "authority", description = "Give a venue its own certificate authority, or extend the one that " +
-        "it has. The servers' certificates stay until you renew them.")
+    @Command(name = "authority", description = "Give a venue its own certificate authority, or extend the validity " +
+        "of the one that it has. The servers keep their certificates until you renew them.")
     static final class Own extends InFolder
     {
         @Option(names = "--days", defaultValue = "" + Authority.AUTHORITY_DAYS, paramLabel = "N",
