@@ -38,9 +38,9 @@ import java.util.concurrent.CompletableFuture;
     description = "Add an empty cluster of nodes to the venue as a new shard, or tell the venue that a shard's " +
         "nodes have changed.",
     footer = {"",
-        "Give this command as the participant 'operator', whose password the new cluster must know too. No asset can",
-        "move between shards until the new shard has its copy of the venue's settings. A venue with several shards",
-        "needs ./gavel courier to be running."})
+        "Give this command as the participant 'operator', whose password the new cluster must know too, unless it has",
+        "a fill password. No asset can move between shards until the new shard has its copy of the venue's settings.",
+        "A venue with several shards needs ./gavel courier to be running."})
 final class ShardAddCommand extends SetupCommand
 {
     @Parameters(arity = "0..1", paramLabel = "MEMBERS", description = "The cluster's nodes, as HOST:PORT,...")
