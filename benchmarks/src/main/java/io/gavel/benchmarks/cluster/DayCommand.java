@@ -14,8 +14,8 @@ import java.util.List;
 
 /** Measures whether a whole day of orders leaves a venue as small and as fast as it was in the morning. */
 @Command(name = "day",
-    description = "Send a whole trading day's orders, to see whether memory, disk use and throughput level off, and " +
-        "compare them with the estimates of ./gavel plan.")
+    description = "Send a whole trading day's orders, to see whether memory, disk use and throughput level off. " +
+        "The measured figures are compared with the estimates of ./gavel plan.")
 public final class DayCommand extends Benchmark
 {
     private static final long COMMANDS_MIN = 20_000;

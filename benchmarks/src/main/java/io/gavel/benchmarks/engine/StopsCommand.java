@@ -15,8 +15,8 @@ import java.util.Map;
 
 /** Measures what waiting stops add to a trade that triggers none of them. */
 @Command(name = "stops",
-    description = "Measure how much many waiting bracket orders or trailing stops slow the matching engine down on " +
-        "a trade that triggers none of them.")
+    description = "Measure how much longer a trade takes while a large number of bracket orders or trailing stops " +
+        "are waiting. The trade triggers none of those orders.")
 public final class StopsCommand extends Benchmark
 {
     private static final int FEW = 100;

@@ -23,8 +23,8 @@ import java.util.Locale;
 
 /** Measures how many clients the gateway's stream reaches, and how late. */
 @Command(name = "fanout",
-    description = "Measure how fast the gateway streams market data to many clients, compared with a server that " +
-        "only broadcasts as many bytes.")
+    description = "Measure how fast the gateway streams market data to many clients, compared with a bare server " +
+        "that just broadcasts the same number of bytes.")
 public final class FanoutCommand extends Benchmark
 {
     private static final int CLIENTS_MAX = 15_000;

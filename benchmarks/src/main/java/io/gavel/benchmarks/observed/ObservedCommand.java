@@ -28,8 +28,8 @@ import java.util.function.ToDoubleFunction;
 
 /** Measures one venue in short turns with and without an open console and scrapes. */
 @Command(name = "observed",
-    description = "Measure how much a trading venue slows down while staff have its web console open and its " +
-        "metrics are being collected.")
+    description = "Measure how much two things slow trading down: an open web console, and the collecting of " +
+        "metrics.")
 public final class ObservedCommand extends Benchmark
 {
     // As often as the overview refreshes itself, and short enough for the paused console to keep its session.

@@ -19,8 +19,8 @@ import static io.gavel.benchmarks.Environment.usedHeapBytes;
 
 /** Measures whether what comes after the trade keeps up with a venue, and stays small and quick as its data grows. */
 @Command(name = "reports",
-    description = "Measure how fast the reporter, which makes account statements, and the export to Kafka process " +
-        "recorded events.")
+    description = "Measure how many events a second the reporter can book for account statements, and how many " +
+        "the Kafka export can send.")
 public final class ReportsCommand extends Benchmark
 {
     private static final long COUNT_MIN = 2_000;

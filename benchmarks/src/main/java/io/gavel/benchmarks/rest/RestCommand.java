@@ -40,8 +40,8 @@ import java.util.stream.IntStream;
 
 /** Measures how many orders the client gateway takes, while it records them and tells their owners. */
 @Command(name = "rest",
-    description = "Measure how fast the venue answers orders over REST while it streams updates to their owners, " +
-        "compared with an HTTP server that only sends each request back.")
+    description = "Measure how fast the venue answers orders over REST, compared with a bare HTTP echo server. " +
+        "Each trader also has a stream of order updates open.")
 public final class RestCommand extends Benchmark
 {
     private static final String HEAP = "2g";

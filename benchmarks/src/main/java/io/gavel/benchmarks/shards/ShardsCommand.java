@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 /** Measures what shards cost each process, and estimates from that what they would gain on machines of their own. */
 @Command(name = "shards",
     description = "Measure each process's processor time in venues of 1, 2 and 4 clusters (shards), and the cost of " +
-        "moving an order's funds between them.")
+        "moving an order's funds between shards.")
 public final class ShardsCommand extends Benchmark
     {
     private static final int SHARDS_MAX = 8;

@@ -32,11 +32,11 @@ public final class CalendarCommand extends CommandGroup
     /** Sets one. */
     @Command(name = "set", description = {
         "Set the trading calendar of a group of instruments from a JSON file, or to the usual hours by --defaults.",
-        "The calendar stores its time zone's offsets for the next 20 years, so set it again if they change.",
+        "The calendar stores its time zone's rules for the next 20 years. If the law changes them, set it again.",
         "File: {\"zone\": \"America/New_York\", \"preOpen\": \"09:00\", \"openingAuction\": \"09:25\",",
         "\"continuous\": \"09:30\", \"closingAuction\": \"16:00\", \"postClose\": \"16:05\", \"closed\": \"16:30\",",
         "\"weekdays\": [\"MONDAY\", ...], \"holidays\": [\"2026-12-25\"], \"halfDays\": {\"2026-11-27\": \"13:00\"}}",
-        "Only zone has to be there; these times, Monday to Friday, are the defaults."
+        "Only zone is required. The times shown here are the defaults, and the default days are Monday to Friday."
     })
     static final class Set extends ChangeCommand
     {

@@ -52,7 +52,9 @@ public final class AssetCommand extends CommandGroup
     }
 
     /** Adds one. */
-    @Command(name = "add", description = "Add an asset: asset add USD --decimals 2, asset add AAPL.")
+    @Command(name = "add",
+        description = "Add an asset. For example, 'asset add USD --decimals 2' adds a currency, and 'asset add AAPL' " +
+        "adds a share.")
     static final class Add extends SetupCommand
     {
         @Parameters(index = "0", paramLabel = "SYMBOL", description = SYMBOL)
