@@ -106,11 +106,14 @@ class FuzzedSessionsTest
     {
         fuzz(rounds(), broker ->
         {
-            final List<Integer> numbers = new ArrayList<>(IntStream.range(2, 10).boxed().toList());
+            final List<Integer> numbers = new ArrayList<>(IntStream.range(3, 11).boxed().toList());
             Collections.shuffle(numbers, random);
             broker.logOn();
-            broker.send("D", 10, order(10));
-            broker.expect("35=2|7=2|16=0");
+            // On shards, an order that waits for cash may be overtaken. This one fetches the cash for all the others.
+            broker.send("D", 2, order(2));
+            broker.expectAccepted(2);
+            broker.send("D", 11, order(11));
+            broker.expect("35=2|7=3|16=0");
             for (final int number : numbers)
             {
                 final String message = broker.frame("D", number, order(number));
@@ -118,11 +121,11 @@ class FuzzedSessionsTest
                 broker.wire.write(message.substring(0, cut));
                 broker.wire.write(message.substring(cut));
             }
-            for (int number = 2; number <= 10; number++)
+            for (int number = 3; number <= 11; number++)
             {
                 broker.expectAccepted(number);
             }
-            broker.logOut(11);
+            broker.logOut(12);
         });
     }
 
