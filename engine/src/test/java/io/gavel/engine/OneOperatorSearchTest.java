@@ -121,6 +121,7 @@ class OneOperatorSearchTest
     }
 
     @Test
+    @Tag("slow")
     void shouldFindEachKindOfWayWithoutIt()
     {
         final Set<String> found = gains(60, false);

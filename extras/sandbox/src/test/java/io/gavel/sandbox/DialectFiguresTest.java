@@ -9,6 +9,7 @@ import io.gavel.trading.TextSocket;
 import io.gavel.trading.TradedVenue;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,6 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** The figures that Binance's and Alpaca's answers give are true ones. */
 @Timeout(120)
+@Tag("slow")
 class DialectFiguresTest
 {
     private static final String[] TICKER = {"openPrice", "highPrice", "lowPrice", "lastPrice", "volume", "quoteVolume",

@@ -10,6 +10,7 @@ import io.gavel.trading.http.TradingJson;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -308,6 +309,7 @@ class SandboxGatewaysTest
     }
 
     @Test
+    @Tag("slow")
     void shouldLeaveNoThreadAndNoFileBehind(@TempDir final Path temporary) throws IOException
     {
         // The first round starts what the JVM keeps for good.

@@ -3,6 +3,7 @@ package io.gavel.priority;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;
 import io.gavel.process.Threads;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -25,6 +26,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Reads from outside what the kernel has given to the threads of a child process. */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class ThreadPrioritiesTest
 {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

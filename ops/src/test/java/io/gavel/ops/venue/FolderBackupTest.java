@@ -8,6 +8,7 @@ import io.gavel.ops.seal.SealKeys;
 import io.gavel.ops.seal.SealedFile;
 import io.gavel.syncs.UnsyncedBytes;
 import io.gavel.venue.Members;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What {@code init --backup} writes, what the backup seals of a folder, and what {@code recover} makes of that. */
+@Tag("slow")
 class FolderBackupTest
 {
     @TempDir

@@ -5,6 +5,7 @@ import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.Run;
 import io.gavel.text.TextFile;
 import io.gavel.venue.Members;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,6 +105,7 @@ class VenueHostsTest
 
     @ParameterizedTest
     @ValueSource(strings = {"b", "e"})
+    @Tag("slow")
     void shouldGiveANewHostTheSettingsOfTheHostThatItReplaces(final String host, @TempDir final Path backup)
         throws IOException
     {
