@@ -71,8 +71,8 @@ public final class NodeContexts
     private static final String UDP = "aeron:udp?endpoint=";
     // Votes, terms and the catalog change only at elections and snapshots. A repair after a power cut relies on them.
     private static final Durability RARE_WRITES = Durability.SYNC;
-    // With more cores, the processor time that rests between rounds save is not worth the wait.
-    private static final int RESTING_CORES_MAX = 4;
+    // With more cores, the processor time that fewer rounds save is not worth the wait.
+    private static final int SMALL_MACHINE_CORES_MAX = 4;
     private static final int SNAPSHOT_MTU = 16 * 1024;
     // Little enough to stay in the processor's cache, and enough for what is written while the archive's thread sleeps.
     // The terms are sparse, as the driver makes three for each part of a snapshot while the service and the log wait.
@@ -183,7 +183,7 @@ public final class NodeContexts
         }
         else if (context.threads().spinning() > 0)
         {
-            ThreadPriorities.expectSpinning();
+            ThreadPriorities.forgoRealTime();
         }
         driver.receiveChannelEndpointSupplier(
             BoundedEndpoint.supplier(context, strictness, receiveStalls, ingressGates, onIngressPacket));
@@ -208,15 +208,31 @@ public final class NodeContexts
     private void letSleep(final SleepingThreads threads)
     {
         ingressGates = threads::gateOf;
-        if (context.sizes().durability().syncLevel() > 0 &&
-            Runtime.getRuntime().availableProcessors() <= RESTING_CORES_MAX)
+        if (Runtime.getRuntime().availableProcessors() <= SMALL_MACHINE_CORES_MAX)
         {
-            onIngressPacket = threads::onIngressPacket;
+            keepRoundsFromFillingTheCores(threads);
         }
         archiveIdle = threads::archive;
         consensusIdle = threads::consensus;
         serviceIdle = threads::service;
         serviceClient.idleStrategy(threads.conductor()).awaitingIdleStrategy(threads.service());
+    }
+
+    /**
+     * Each round of the leader costs wake-ups, so commands are cheap only where many share a round. With a sync, the
+     * leader rests between rounds. Without one, commands gather only while the node waits for a core, and a node with
+     * real-time priority never does.
+     */
+    private void keepRoundsFromFillingTheCores(final SleepingThreads threads)
+    {
+        if (context.sizes().durability().syncLevel() > 0)
+        {
+            onIngressPacket = threads::onIngressPacket;
+        }
+        else
+        {
+            ThreadPriorities.forgoRealTime();
+        }
     }
 
     private MediaDriver.Context driver()

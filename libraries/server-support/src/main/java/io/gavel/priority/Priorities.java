@@ -13,7 +13,7 @@ public enum Priorities
     /** It has the right to raise priorities, and the order path runs before all ordinary threads. */
     REAL_TIME,
 
-    /** It lacks that right, or its order path spins. So the other threads give way. */
+    /** It lacks that right, or forgoes real-time priority. So the other threads give way. */
     NICE,
 
     /** All threads are alike. */

@@ -47,8 +47,8 @@ enum ThreadClass
     }
 
     /**
-     * What is added to the nice value with which the process began. Adding to it needs no right. With the right, the
-     * nodes go first in any case, so order entry can go before all ordinary threads.
+     * What is added to the nice value with which the process began. Adding to it needs no right. With the right, nodes
+     * usually have real-time priority, so order entry can go before all ordinary threads.
      */
     int nice(final Priorities priorities)
     {

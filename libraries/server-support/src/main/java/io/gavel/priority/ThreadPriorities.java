@@ -28,7 +28,7 @@ public final class ThreadPriorities
     private static final Crowding CROWDING = new Crowding();
 
     private static volatile Priorities inForce;
-    private static volatile boolean spins;
+    private static volatile boolean forgoesRealTime;
     private static volatile boolean isSuspended;
     private static volatile Thread looker;
 
@@ -53,10 +53,13 @@ public final class ThreadPriorities
         }
     }
 
-    /** Comes before the process starts threads that never sleep. None of its threads gets real-time priority then. */
-    public static void expectSpinning()
+    /**
+     * Gives none of this process's threads real-time priority. Call it before starting an order path that would take
+     * too much of the cores with that priority.
+     */
+    public static void forgoRealTime()
     {
-        spins = true;
+        forgoesRealTime = true;
     }
 
     /**
@@ -76,7 +79,7 @@ public final class ThreadPriorities
     /** Empty in a process's first seconds, and in one that has not called {@link #start}. */
     public static Optional<Priorities> inForce()
     {
-        return Optional.ofNullable(spins && Priorities.REAL_TIME == inForce ? Priorities.NICE : inForce);
+        return Optional.ofNullable(forgoesRealTime && Priorities.REAL_TIME == inForce ? Priorities.NICE : inForce);
     }
 
     /**
@@ -173,7 +176,7 @@ public final class ThreadPriorities
             }
         }
         budget.onPeriod(periodNs, runNs);
-        final boolean isAllowed = !spins && !isSuspended && !budget.isExceeded();
+        final boolean isAllowed = !forgoesRealTime && !isSuspended && !budget.isExceeded();
         threads.values().forEach(thread -> thread.allowRealTime(isAllowed));
         try (BufferedReader times = Files.newBufferedReader(Crowding.CORE_TIMES))
         {

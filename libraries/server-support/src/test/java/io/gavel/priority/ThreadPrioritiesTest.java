@@ -72,7 +72,7 @@ class ThreadPrioritiesTest
                 }
                 if (EXPECT_SPINNING == input)
                 {
-                    ThreadPriorities.expectSpinning();
+                    ThreadPriorities.forgoRealTime();
                 }
                 isSpinning = !isSpinning;
             }

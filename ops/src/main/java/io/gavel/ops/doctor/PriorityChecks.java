@@ -14,7 +14,10 @@ final class PriorityChecks
     {
     }
 
-    /** For servers that this user starts. A unit of systemd or a container may have other rights. */
+    /**
+     * For servers that this user starts. A unit of systemd or a container may have other rights, and a node may forgo
+     * real-time priority.
+     */
     static Finding ofThisUser() throws IOException
     {
         return Finding.ok(CHECK, "in servers that this user starts, " + meaning(Priorities.possible()));
@@ -34,7 +37,8 @@ final class PriorityChecks
         return switch (priorities)
         {
             case REAL_TIME -> "the order path has real-time priority";
-            case NICE -> "other threads give way to the order path; with CAP_SYS_NICE it goes first, unless it spins";
+            case NICE -> "other threads give way to the order path. With CAP_SYS_NICE it goes first, unless it " +
+                "spins, or its node has the durability page-cache and at most four cores";
             case OFF -> "all threads are alike: " + Priorities.VARIABLE + " is off, or this system gives no priorities";
         };
     }

@@ -1,5 +1,6 @@
 package io.gavel.ops.venue;
 
+import io.gavel.cluster.config.Durability;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.Run;
 import io.gavel.priority.Priorities;
@@ -11,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,8 +42,7 @@ class ThreadClassesTest
     @Test
     void shouldPutJustTheOrderPathOfARealVenueFirstAndTellTheDoctor() throws Exception
     {
-        assumeTrue(0 == new Subprocess("chrt", "--rr", "12", "true").call(PATIENCE).status(),
-            "real-time priority takes root, or CAP_SYS_NICE");
+        assumeTheRightToRaisePriorities();
         final Path folder = dir.resolve("venue");
         Run.of("init", folder.toString(), "--nodes", "1", "--port", Integer.toString(FreePorts.blocks(2)));
         assertTrue(Files.exists(folder.resolve("node0.properties")));
@@ -65,6 +67,32 @@ class ThreadClassesTest
                 text -> text.contains("priorities of node 0 the order path has real-time priority"));
             up.terminate().endsWithin(PATIENCE);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "PAGE_CACHE, 4, nice", "PAGE_CACHE, 5, real-time", "SYNC, 4, real-time" })
+    void shouldForgoRealTimeOnASmallMachineWhoseLeaderDoesNotRest(
+        final Durability durability, final int cores, final String expected) throws Exception
+    {
+        assumeTheRightToRaisePriorities();
+        final VenueContext context = new VenueContext().nodes(1).withGateway(false).durability(durability);
+        context.node(0).jvmFlag("-XX:ActiveProcessorCount=" + cores).environment(Priorities.VARIABLE, "on");
+
+        try (LocalVenue venue = LocalVenue.start(context))
+        {
+            final String inForce = await().atMost(PATIENCE).until(
+                () -> NodeStatus.of(venue.members().nodes().get(0))
+                .map(status -> status.document().path("priorities").asText()).orElse(""),
+                text -> !text.isEmpty());
+
+            assertEquals(expected, inForce);
+        }
+    }
+
+    private static void assumeTheRightToRaisePriorities() throws IOException, InterruptedException
+    {
+        assumeTrue(0 == new Subprocess("chrt", "--rr", "12", "true").call(PATIENCE).status(),
+            "real-time priority takes root, or CAP_SYS_NICE");
     }
 
     /**
