@@ -16,6 +16,7 @@ import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.SetupCommand;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.venue.ShardIds;
 import io.gavel.ops.watch.ForgottenShards;
 import io.gavel.ops.watch.Verdict;
 import io.gavel.schema.RejectReason;
@@ -159,7 +160,12 @@ final class ShardAddCommand extends SetupCommand
 
         final Optional<ShardMap.Shard> known = shards.stream().filter((each) -> each.venueId() == venueId).findAny();
         output.refuseIf(venueId == VenueOptions.await(client.shard(0).epochs()).venueId(),
-            members + " is the venue's own first cluster: name an empty one");
+            members + " is the venue's own first cluster: name an empty one. If it is an empty one, it has got the " +
+            "same id by chance: stop it, empty its nodes' data directories, and start it again");
+        if (known.isPresent() && isMistakenFor(known.get()))
+        {
+            throw ShardIds.sameId(members, known.get().shardId());
+        }
         if (known.isEmpty() && behaviour < client.behaviourVersion())
         {
             throw new CommandFailure("the cluster at " + members + " follows behaviour " + behaviour + ", and could " +
@@ -188,6 +194,13 @@ final class ShardAddCommand extends SetupCommand
             new SmallLimits(client.shards().placement().map().count() + 1).tell(client, output);
         }
         add(client, operator, known);
+    }
+
+    // To take its nodes for the shard's new ones would cut the venue off from that shard, and from the funds on it.
+    private boolean isMistakenFor(final ShardMap.Shard shard)
+    {
+        final boolean wouldReplaceFilledShard = !shard.isJoining() && !shard.members().equals(members);
+        return wouldReplaceFilledShard && isEmpty && ForgottenShards.mapOfFurtherShard(members).isEmpty();
     }
 
     private void checkLogons(final GavelClient client) throws InterruptedException

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -109,6 +110,10 @@ class UpCommandTest
         up(folder);
         assertTrue(log().contains("The venue is open."), log());
         assertFalse(Files.exists(new VenueFolder(folder).shard(1).firstPassword()));
+        // A cluster's id is the millisecond of its first election, so the two must not start together.
+        final Instant firstLeads = timeOf(new VenueFolder(folder), "node 0 leads");
+        final Instant secondBegins = timeOf(new VenueFolder(folder).shard(1), "");
+        assertTrue(firstLeads.isBefore(secondBegins), firstLeads + " is not before " + secondBegins);
 
         for (final VenueFolder part : List.of(new VenueFolder(folder), new VenueFolder(folder).shard(1)))
         {
@@ -238,6 +243,13 @@ class UpCommandTest
         up = start(folder, "up.log");
         await().atMost(PATIENCE).until(() -> !up.isAlive() || log().contains("It ends by itself"));
         assertTrue(up.isAlive(), log());
+    }
+
+    private static Instant timeOf(final VenueFolder shard, final String message) throws IOException
+    {
+        final String line = Files.readAllLines(shard.log("node0")).stream()
+            .filter(each -> each.contains("Z INFO " + message)).findFirst().orElseThrow();
+        return Instant.parse(line.substring(0, line.indexOf(' ')));
     }
 
     private String log() throws IOException

@@ -225,6 +225,8 @@ final class FolderShards implements AutoCloseable
         {
             venueId = VenueOptions.await(empty.epochs()).venueId();
         }
+        final long firstId = VenueOptions.await(client.shard(0).epochs()).venueId();
+        ShardIds.requireUnused(shard.file().members(), venueId, firstId, map);
         // Two ranges of order slots each, as long as there are enough for all.
         final int slotRanges = (1 + venues.size()) * 2 <= ShardMap.SHARDS_MAX ? 2 : 1;
         AdminReports.accepted(client.operator().because("first start").shards()

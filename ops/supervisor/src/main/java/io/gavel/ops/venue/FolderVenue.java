@@ -4,6 +4,7 @@ import io.gavel.cluster.config.ConfigurationException;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.config.Seat;
+import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.capacity.NodePlan;
 import io.gavel.ops.cli.CommandFailure;
@@ -436,6 +437,21 @@ final class FolderVenue implements AutoCloseable
     List<FolderProcess> services()
     {
         return List.copyOf(services);
+    }
+
+    /** Whether the machine has nodes, and none of them has ever had a leader. */
+    boolean isBlank()
+    {
+        return !seatFiles.isEmpty() && seatFiles.values().stream()
+            .allMatch(seat -> NodeFiles.ofLocked(seat.getParent()).recordingLog().toFile().length() == 0);
+    }
+
+    /** Returns when there is a leader, a node here has ended, or the time is over. */
+    void awaitFirstLeader(final Duration timeout) throws InterruptedException
+    {
+        progress.accept("waiting up to " + timeout.toSeconds() + " s for a first leader, before the next shard starts");
+        new Patience(timeout, POLL_MS).await(
+            () -> ask().leader().isPresent() || !children.nodes().stream().allMatch(ChildProcess::isAlive));
     }
 
     void startNodes() throws IOException

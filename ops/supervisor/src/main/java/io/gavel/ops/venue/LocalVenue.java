@@ -141,6 +141,8 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         startNodes(this);
         while (shards.size() < context.shards)
         {
+            // Clusters that start together can get the same id: see ShardIds.
+            shard(shards.size() - 1).awaitLeader(context.startTimeout);
             newShard();
         }
         context.progress("waiting for " + context.nodes + " nodes to elect a leader");

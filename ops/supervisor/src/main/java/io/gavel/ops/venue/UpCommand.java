@@ -102,10 +102,7 @@ public final class UpCommand extends GavelCommand
 
     private int runShards() throws IOException, InterruptedException
     {
-        for (final FolderVenue shard : shards.venues().values())
-        {
-            shard.startNodes();
-        }
+        ShardIds.startNodes(List.copyOf(shards.venues().values()));
         final ObjectNode document = Output.object().put("directory", folder.path().toString());
         final StringBuilder text = new StringBuilder("The nodes run.\n");
         for (final FolderVenue shard : shards.venues().values())
@@ -144,10 +141,7 @@ public final class UpCommand extends GavelCommand
     private int run(final FolderVenue venue, final FirstStart first) throws IOException, InterruptedException
     {
         final List<FolderVenue> all = Stream.concat(Stream.of(venue), shards.venues().values().stream()).toList();
-        for (final FolderVenue each : all)
-        {
-            each.startNodes();
-        }
+        ShardIds.startNodes(all);
         venue.awaitNodes(leaderTimeout());
         first.run(venue, shards, this::progress);
         venue.startServices();
