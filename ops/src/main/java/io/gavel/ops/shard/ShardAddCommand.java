@@ -159,7 +159,10 @@ final class ShardAddCommand extends SetupCommand
         }
 
         final Optional<ShardMap.Shard> known = shards.stream().filter((each) -> each.venueId() == venueId).findAny();
-        output.refuseIf(venueId == VenueOptions.await(client.shard(0).epochs()).venueId(),
+        final boolean hasFirstId = venueId == VenueOptions.await(client.shard(0).epochs()).venueId();
+        // Only a cluster with nothing to lose gets the advice to empty its directories.
+        output.refuseIf(hasFirstId && !isEmpty, members + " is the venue's own first cluster: name an empty one");
+        output.refuseIf(hasFirstId,
             members + " is the venue's own first cluster: name an empty one. If it is an empty one, it has got the " +
             "same id by chance: stop it, empty its nodes' data directories, and start it again");
         if (known.isPresent() && isMistakenFor(known.get()))

@@ -71,7 +71,8 @@ class ShardCommandsTest
         refused("shard move AAPL 1", "has no shards");
         refused("shard add", "either MEMBERS or --cancel");
         refused("shard add --cancel", "no shard is being filled");
-        refused("shard add " + first.members(), "own first cluster");
+        // The message ends there: nobody is advised to empty the directories of a cluster that has data.
+        refused("shard add " + first.members(), "own first cluster: name an empty one (see");
 
         // As if the command had died after its first step, with other members.
         try (GavelClient operator = GavelClient.connect(context("operator", TestCluster.OPERATOR_PASSWORD).allShards()))
