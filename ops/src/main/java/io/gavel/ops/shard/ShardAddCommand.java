@@ -126,9 +126,7 @@ final class ShardAddCommand extends SetupCommand
             }
             behaviour = cluster.behaviourVersion();
             venueId = VenueOptions.await(cluster.epochs()).venueId();
-            isEmpty = VenueOptions.await(cluster.assets()).isEmpty() &&
-                VenueOptions.await(cluster.directory().accounts(0)).rows().isEmpty() &&
-                VenueOptions.await(cluster.directory().participants(0)).rows().isEmpty();
+            isEmpty = ShardIds.isEmpty(cluster);
         }
         catch (final LogonRefusedException e)
         {
@@ -180,8 +178,7 @@ final class ShardAddCommand extends SetupCommand
         }
         if (known.isEmpty() && !isEmpty)
         {
-            throw new CommandFailure("the cluster at " + members + " has participants, accounts or assets of its " +
-                "own: only an empty one can become a shard");
+            throw ShardIds.notEmpty(members);
         }
         if (joining.isPresent() && !joining.equals(known))
         {

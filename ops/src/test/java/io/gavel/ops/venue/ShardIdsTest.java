@@ -1,6 +1,9 @@
 package io.gavel.ops.venue;
 
+import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.sandbox.Sandbox;
+import io.gavel.schema.Role;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.ShardMap;
 import org.junit.jupiter.api.Test;
@@ -36,6 +39,21 @@ class ShardIdsTest
     void shouldTakeAnIdThatIsOneMillisecondLater()
     {
         assertDoesNotThrow(() -> ShardIds.requireUnused(NEW_MEMBERS, SECOND_ID + 1, FIRST_ID, TWO_SHARDS));
+    }
+
+    @Test
+    void shouldRefuseAClusterWithDataBeforeItsIdIsCompared()
+    {
+        try (Sandbox sandbox = Sandbox.start(); GavelClient cluster = GavelClient.connect(sandbox.context("operator")))
+        {
+            assertDoesNotThrow(() -> ShardIds.ofEmptyCluster(NEW_MEMBERS, cluster));
+
+            cluster.operator().addParticipant("broker", Sandbox.PASSWORD.toCharArray(), Role.TRADER).join();
+
+            final String refusal =
+                assertThrows(CommandFailure.class, () -> ShardIds.ofEmptyCluster(NEW_MEMBERS, cluster)).getMessage();
+            assertTrue(refusal.endsWith("only an empty one can become a shard"), refusal);
+        }
     }
 
     private static String refusal(final long venueId, final ShardMap map)

@@ -221,9 +221,9 @@ final class FolderShards implements AutoCloseable
         final char[] password =
             Secrets.fromFile(Files.exists(fillPassword) ? fillPassword : shard.folder().firstPassword());
         final long venueId;
-        try (GavelClient empty = GavelClient.connect(FirstStart.operator(shard.file(), password)))
+        try (GavelClient cluster = GavelClient.connect(FirstStart.operator(shard.file(), password)))
         {
-            venueId = VenueOptions.await(empty.epochs()).venueId();
+            venueId = ShardIds.ofEmptyCluster(shard.file().members(), cluster);
         }
         final long firstId = VenueOptions.await(client.shard(0).epochs()).venueId();
         ShardIds.requireUnused(shard.file().members(), venueId, firstId, map);

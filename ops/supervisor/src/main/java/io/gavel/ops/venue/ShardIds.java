@@ -1,6 +1,8 @@
 package io.gavel.ops.venue;
 
+import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.VenueOptions;
 import io.gavel.venue.ShardMap;
 
 import java.io.IOException;
@@ -41,6 +43,34 @@ public final class ShardIds
             }
             blank.get(i).startNodes();
         }
+    }
+
+    /** Whether a cluster has nothing to lose: no asset, no account, and no participant but the first operator. */
+    public static boolean isEmpty(final GavelClient cluster) throws InterruptedException
+    {
+        return VenueOptions.await(cluster.assets()).isEmpty() &&
+            VenueOptions.await(cluster.directory().accounts(0)).rows().isEmpty() &&
+            VenueOptions.await(cluster.directory().participants(0)).rows().isEmpty();
+    }
+
+    /**
+     * The id of a cluster that is to become a shard. One with data is refused here, so that it never gets the advice
+     * of {@link #sameId} to empty its directories.
+     */
+    static long ofEmptyCluster(final String members, final GavelClient cluster) throws InterruptedException
+    {
+        if (!isEmpty(cluster))
+        {
+            throw notEmpty(members);
+        }
+        return VenueOptions.await(cluster.epochs()).venueId();
+    }
+
+    /** The refusal of a cluster that has data. */
+    public static CommandFailure notEmpty(final String members)
+    {
+        return new CommandFailure("the cluster at " + members + " has participants, accounts or assets of its own: " +
+            "only an empty one can become a shard");
     }
 
     /**
