@@ -7,7 +7,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="3"
-                   version="23"
+                   version="24"
                    semanticVersion="1.0"
                    description="Between an operator and the cluster"
                    byteOrder="littleEndian">

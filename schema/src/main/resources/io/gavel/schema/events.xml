@@ -22,7 +22,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="2"
-                   version="23"
+                   version="24"
                    semanticVersion="1.0"
                    description="The event stream"
                    byteOrder="littleEndian">

@@ -6,7 +6,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="4"
-                   version="23"
+                   version="24"
                    semanticVersion="1.0"
                    description="Snapshots"
                    byteOrder="littleEndian">
