@@ -145,6 +145,8 @@ public enum Feature
     BACKGROUND_HASH(19),
     /** A restore can leave the venue closed, and the venue knows whether its lost restrictions were repeated. */
     CLOSED_RESTORES(22),
+    /** An epoch that the nodes begin by themselves closes the venue too, and it opens only after its review. */
+    CLOSED_LOSSES(23),
     /** Staff can log on by passes from a console, and a venue can demand that. */
     STAFF_LOGONS(20),
     /** An order can say whose it is, and a venue can require that of a member. */
