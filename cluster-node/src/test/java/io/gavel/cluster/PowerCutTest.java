@@ -262,7 +262,8 @@ class PowerCutTest
         goOnWithoutTheLastOrders(isInSnapshot, false);
         final Path config = Files.write(cluster.dir().resolve("late.properties"), List.of(
             "gavel.node.id=2", "gavel.members=" + cluster.membersText(), "gavel.data.dir=" + cluster.dataDir(2),
-            "gavel.operator.verifier=" + cluster.operatorVerifier(), NodeSetting.WARM_UP.key() + "=0ms"));
+            "gavel.operator.verifier=" + cluster.operatorVerifier(), NodeSetting.WARM_UP.key() + "=0ms",
+            "gavel.durability=page-cache"));
         final long publishedBytes = recordedEventBytes(2);
 
         for (int start = 0; start < 2; start++)

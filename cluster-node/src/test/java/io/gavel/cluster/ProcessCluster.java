@@ -101,6 +101,7 @@ public final class ProcessCluster implements AutoCloseable
         return NodeSetting.NODE_ID.key() + "=" + nodeId + "\n" +
             NodeSetting.MEMBERS.key() + "=" + configuredMembers + "\n" +
             NodeSetting.DATA_DIR.key() + "=" + dataDir(nodeId) + "\n" +
+            (settings.apply(nodeId).contains(NodeSetting.DURABILITY.key()) ? "" : "gavel.durability=page-cache\n") +
             NodeSetting.OPERATOR_VERIFIER.key() + "=" + ScramSha256.verifier(
                 TestCluster.OPERATOR_PASSWORD.toCharArray(), new byte[ScramSha256.SALT_LENGTH],
                 ScramSha256.ITERATIONS).format() + "\n" + settings.apply(nodeId);

@@ -347,6 +347,7 @@ public final class TestCluster implements AutoCloseable
             .set(NodeSetting.DATA_DIR, dataDir(nodeId).toString())
             .set(NodeSetting.AERON_DIR, aeronDir(nodeId))
             .set(NodeSetting.OPERATOR_VERIFIER, verifier)
+            .set(NodeSetting.DURABILITY, "page-cache")
             .set(NodeSetting.WARM_UP, "0ms");
     }
 

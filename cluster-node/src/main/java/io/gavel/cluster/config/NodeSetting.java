@@ -94,7 +94,7 @@ public enum NodeSetting
     SEGMENT_LENGTH("gavel.archive.segment.length", "a power of two from 16m to 1g", "16m", "128m"),
 
     /** Whether what is written is forced to the disk before it counts as written. */
-    DURABILITY("gavel.durability", "page-cache or sync", "page-cache", "page-cache"),
+    DURABILITY("gavel.durability", "page-cache or sync", "sync", "sync"),
 
     /** Threads of the media driver. */
     DRIVER_THREADING("gavel.driver.threading", "SHARED, SHARED_NETWORK or DEDICATED", "SHARED", "DEDICATED"),

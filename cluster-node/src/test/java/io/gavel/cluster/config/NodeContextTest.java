@@ -41,6 +41,13 @@ class NodeContextTest
     }
 
     @Test
+    void shouldSyncUnlessToldOtherwise() throws IOException
+    {
+        assertEquals(Durability.SYNC, load(file("")).conclude().sizes().durability());
+        assertEquals(Durability.SYNC, load(file("gavel.profile=production\n")).conclude().sizes().durability());
+    }
+
+    @Test
     void shouldTakeTheDefaultsOfTheProductionProfile() throws IOException
     {
         final NodeContext context = load(file("gavel.profile=production\n")).conclude();

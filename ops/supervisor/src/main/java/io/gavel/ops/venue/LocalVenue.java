@@ -608,7 +608,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     public Durability durability() throws IOException
     {
         final String mode = TextFile.properties(nodeConfig(0)).getProperty(NodeSetting.DURABILITY.key());
-        return Durability.SYNC.text().equals(mode) ? Durability.SYNC : Durability.PAGE_CACHE;
+        return Durability.PAGE_CACHE.text().equals(mode) ? Durability.PAGE_CACHE : Durability.SYNC;
     }
 
     /** Where the venue lives: data, configurations and a log of each process. */
