@@ -32,7 +32,8 @@ class OutsideRolesTest implements EngineOutput
             "PaymentQuery", "SendFunds", "AwaitFunds"),
         Role.ONBOARDING, Set.of("OnboardTrader", "ReportIdentityCheck"));
     // A session's first message, parts and lists of orders, and what a leader drops where a client sends it.
-    private static final Set<String> NO_REQUESTS = Set.of("Resume", "Bracket", "CommandBatch", "NodeNotice");
+    private static final Set<String> NO_REQUESTS =
+        Set.of("Resume", "Bracket", "CommandBatch", "NodeNotice", "ThrottledCommands");
 
     // A participant's id is its session's too.
     private static final int OPERATOR = 0;

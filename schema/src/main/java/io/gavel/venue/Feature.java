@@ -181,6 +181,8 @@ public enum Feature
     STRICT_LEIS(22),
     /** A new deposit is refused if another custodian has one with the same reference, asset, account and amount. */
     DEPOSITS_ACROSS_CUSTODIANS(22),
+    /** The leader keeps the commands of a participant who floods the venue out of the log, and logs their count. */
+    THROTTLING(23),
     /** A repeated identity check does not undo a later decision. */
     REMEMBERED_CHECKS(12);
 

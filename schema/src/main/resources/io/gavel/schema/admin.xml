@@ -358,6 +358,14 @@
         <field name="restoreNumber" id="5" type="int32" sinceVersion="14" description="of the restore that made its files; 0 for none"/>
     </sbe:message>
 
+    <sbe:message name="ThrottledCommands" id="37" sinceVersion="24" description="Stands for consecutive commands of a session that the leader has kept out of the log. Each uses its clientSeq up, and is answered by a CommandReject. The leader makes it, and drops a client&apos;s">
+        <field name="clientSeq" id="1" type="int64" description="of the first command"/>
+        <group name="owners" id="2" dimensionType="groupSizeEncoding">
+            <field name="participantId" id="3" type="int32" description="the sender, or a trader for whom a gateway has sent"/>
+            <field name="count" id="4" type="int32" description="of his commands"/>
+        </group>
+    </sbe:message>
+
     <sbe:message name="CommandBatch" id="46" sinceVersion="8" description="New orders, cancels and replaces of a session in one entry of the log. Each follows whole, behind its length as a uint8. The leader makes it, and drops a client&apos;s">
         <field name="count" id="1" type="uint16" description="of the commands"/>
     </sbe:message>

@@ -400,6 +400,14 @@
         <field name="reason" id="10" type="LongText" description="what its sender was told"/>
     </sbe:message>
 
+    <sbe:message name="CommandsThrottled" id="115" sinceVersion="24" description="Private: commands were refused as THROTTLED, and the venue keeps only their count">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="participantId" id="3" type="int32" description="whose commands they were"/>
+        <field name="senderId" id="4" type="int32" description="the participant, or a gateway"/>
+        <field name="count" id="5" type="int32"/>
+    </sbe:message>
+
     <sbe:message name="KillSwitchSet" id="60" description="Private">
         <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
         <field name="timeNs" id="2" type="int64" description="log time"/>

@@ -259,6 +259,7 @@
         <validValue name="INVALID_CONNECTION" description="The connection id is not 0 to 15, or is not that of the connection which this session uses.">6</validValue>
         <validValue name="CLIENT_SEQ_TOO_OLD" description="The command's sequence number, clientSeq, is older than the connection's last 1,024 commands, so the venue no longer has its answer.">7</validValue>
         <validValue name="CLIENT_SEQ_GAP" description="The command's sequence number, clientSeq, is higher than the next one that the venue expects on this connection. The answer says which number is expected.">8</validValue>
+        <validValue name="THROTTLED" description="Too many of the participant's commands were refused or changed nothing, so the venue has refused this one unread. Stop the program that repeats them. If this was a retry, it says nothing of the first try.">10</validValue>
         <validValue name="NOT_PERMITTED" description="The sender's role may not send this command, or may not send it for this participant.">9</validValue>
         <validValue name="INVALID_CL_ORD_ID" description="The client order id is not 1 to 36 printable ASCII characters without spaces, or it begins with 'exitOf:'. Only a replace may leave it empty.">20</validValue>
         <validValue name="DUPLICATE_CL_ORD_ID" description="The participant has already used this client order id today, or one of its open orders has it.">21</validValue>

@@ -21,8 +21,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 class AdminCommandTest
 {
     private static final File SCHEMA = new File("src/main/resources/io/gavel/schema/admin.xml");
-    // A node writes the first into the log, and the second only wraps commands.
-    private static final Set<String> NO_COMMANDS = Set.of("NodeNotice", "CommandBatch");
+    // A node writes the first two into the log, and the third only wraps commands.
+    private static final Set<String> NO_COMMANDS = Set.of("NodeNotice", "ThrottledCommands", "CommandBatch");
     private static final int BODY = 24;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[2_048]);
