@@ -147,6 +147,8 @@ public enum Feature
     CLOSED_RESTORES(22),
     /** An epoch that the nodes begin by themselves closes the venue too, and it opens only after its review. */
     CLOSED_LOSSES(23),
+    /** A venue with shards gets a lease when its nodes activate this. The engine decides nothing by it. */
+    DEFAULT_LEASE(23),
     /** Staff can log on by passes from a console, and a venue can demand that. */
     STAFF_LOGONS(20),
     /** An order can say whose it is, and a venue can require that of a member. */

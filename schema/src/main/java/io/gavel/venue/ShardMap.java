@@ -2,6 +2,7 @@ package io.gavel.venue;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
@@ -18,6 +19,8 @@ public record ShardMap(int ownId, List<Shard> shards, Epochs merged)
     /** Of a venue without shards. */
     public static final ShardMap NONE = new ShardMap(0, List.of(), Epochs.NONE);
     public static final int SHARDS_MAX = 16;
+    /** How long a shard trades without word from the others, unless an operator has chosen otherwise. */
+    public static final Duration DEFAULT_LEASE = Duration.ofSeconds(30);
     /** The order slots of a venue are given to its shards in ranges of so many. */
     public static final int SLOTS_PER_RANGE = 1 << 20;
     /** The bit of a Resume's sdkVersion by which a client says that it uses all shards. */
