@@ -362,7 +362,7 @@
         <field name="clientSeq" id="1" type="int64" description="of the first command"/>
         <group name="owners" id="2" dimensionType="groupSizeEncoding">
             <field name="participantId" id="3" type="int32" description="the sender, or a trader for whom a gateway has sent"/>
-            <field name="count" id="4" type="int32" description="of his commands"/>
+            <field name="commands" id="4" type="int32" description="how many of them are his"/>
         </group>
     </sbe:message>
 
