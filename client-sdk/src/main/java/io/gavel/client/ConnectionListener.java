@@ -61,6 +61,14 @@ public interface ConnectionListener
     }
 
     /**
+     * The client was connected, and has ended without being closed: it was fenced, its logon was refused again and
+     * again, or it failed. It can only be closed. With shards, this is told of each shard's connection.
+     */
+    default void onEnded(final Throwable cause)
+    {
+    }
+
+    /**
      * The venue no longer holds these reports, so the client can't deliver them. They are in the venue's drop copy; the
      * open orders and accounts can be asked for.
      */

@@ -299,6 +299,7 @@ class GavelClientTest
     void shouldBeFencedByANewerClientOfTheSameConnection()
     {
         final AtomicReference<Boolean> fenced = new AtomicReference<>(false);
+        final AtomicReference<Throwable> ended = new AtomicReference<>();
         final GavelClient older = GavelClient.connect(venue.context("alice").connectionId(3).connectionListener(
             new ConnectionListener()
             {
@@ -307,10 +308,17 @@ class GavelClientTest
                 {
                     fenced.set(true);
                 }
+
+                @Override
+                public void onEnded(final Throwable cause)
+                {
+                    ended.set(cause);
+                }
             }));
         try (GavelClient newer = GavelClient.connect(venue.context("alice").connectionId(3)))
         {
             Awaitility.await().until(fenced::get);
+            Awaitility.await().until(() -> ended.get() instanceof FencedException);
             final CompletionException failure = assertThrows(
                 CompletionException.class, () -> get(older.placeOrder(aliceBuys(1, "1.00"))));
             assertInstanceOf(FencedException.class, failure.getCause());

@@ -1,6 +1,8 @@
 package io.gavel.cluster;
 
 import io.gavel.process.Threads;
+import io.gavel.threads.VitalThreads;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -37,7 +39,7 @@ final class DiskProbe implements AutoCloseable
         {
             throw new NodeException("its directory " + dataDir + " cannot be written: " + e.getMessage(), e);
         }
-        thread.scheduleWithFixedDelay(this::probe, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        VitalThreads.repeat(thread, this::probe, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
 
     /** How long a sync takes at present; -1 before the first. For any thread. */

@@ -2,6 +2,7 @@ package io.gavel.cluster;
 
 import io.aeron.cluster.ClusteredMediaDriver;
 import io.gavel.process.Threads;
+import io.gavel.threads.VitalThreads;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.DriverFiles;
 import org.agrona.CloseHelper;
@@ -40,7 +41,7 @@ final class MachineWatch implements AutoCloseable
         this.clockMark = clockMark;
         this.errors = errors;
         disk = new DiskProbe(dataDir, errors);
-        thread.scheduleWithFixedDelay(this::look, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
+        VitalThreads.repeat(thread, this::look, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
     /** Looks now, on any thread. */

@@ -28,12 +28,12 @@ import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.MonitorServer;
 import io.gavel.monitoring.Monitored;
 import io.gavel.notifier.NotifierSettings;
+import io.gavel.process.AgentThread;
 import io.gavel.process.Startup;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.NamedConsumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -82,7 +82,7 @@ public final class Gateway implements Monitored, AutoCloseable
     private Republisher republisher;
     private NamedConsumer consumer;
     private FeedDriver driver;
-    private AgentRunner runner;
+    private AgentThread runner;
     private HttpServer server;
     private ItchLine itch;
     private MonitorServer monitor;
@@ -148,10 +148,10 @@ public final class Gateway implements Monitored, AutoCloseable
         feeds = new Feeds(context.feeds(), republisher);
         final Agent agent = null != context.members() ? followVenue() :
             null != context.events() ? followSource(context.events()) : followOthersAlone();
-        runner = new AgentRunner(
-            republisher.sleeper(), (error) -> LOGGER.log(Level.ERROR, "feed thread", error), null, agent);
+        runner = new AgentThread(
+            republisher.sleeper(), (error) -> LOGGER.log(Level.ERROR, "feed thread", error), agent);
         server = openServer(republisher);
-        AgentRunner.startOnThread(runner);
+        runner.start();
         monitor = 0 == context.metricsAddress().getPort() ? null : openMonitor();
         writePort();
     }

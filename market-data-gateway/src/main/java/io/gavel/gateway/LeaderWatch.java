@@ -1,5 +1,6 @@
 package io.gavel.gateway;
 
+import io.gavel.threads.VitalThreads;
 import io.gavel.venue.KnownMembers;
 import io.gavel.venue.Members;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -38,7 +39,7 @@ final class LeaderWatch implements AutoCloseable
 
     void start()
     {
-        thread.scheduleWithFixedDelay(this::ask, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
+        VitalThreads.repeat(thread, this::ask, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
     /** For any thread. */

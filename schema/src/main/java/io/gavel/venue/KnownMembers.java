@@ -2,6 +2,7 @@ package io.gavel.venue;
 
 import io.gavel.names.HostNames;
 import io.gavel.threads.Daemons;
+import io.gavel.threads.VitalThreads;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -83,7 +84,7 @@ public final class KnownMembers implements Supplier<Members>
     /** Keeps the list up to date for a holder who seldom reads it, until the result is cancelled. */
     public Future<?> watch()
     {
-        return WATCHER.scheduleWithFixedDelay(this::get, WATCH_SECONDS, WATCH_SECONDS, TimeUnit.SECONDS);
+        return VitalThreads.repeat(WATCHER, this::get, WATCH_SECONDS, WATCH_SECONDS, TimeUnit.SECONDS);
     }
 
     // In turn, because a node that is cut off knows of no change.

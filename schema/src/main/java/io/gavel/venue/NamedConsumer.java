@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.exceptions.AeronException;
+import io.gavel.threads.VitalThreads;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
@@ -31,7 +32,7 @@ public final class NamedConsumer implements AutoCloseable
     private final Supplier<ConsumerPlace> stored;
     private AeronArchive[] archives = {};
     private String[] refusals;
-    private final Thread thread = new Thread(this::run, "named-consumer");
+    private final Thread thread = new Thread(VitalThreads.loop(this::run), "named-consumer");
     private boolean hasPlace;
     private volatile boolean isRunning = true;
     private volatile boolean isNewVenue;

@@ -1,6 +1,7 @@
 package io.gavel.trading.dropcopy;
 
 import io.gavel.process.Threads;
+import io.gavel.threads.VitalThreads;
 import io.gavel.venue.KnownMembers;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
@@ -39,7 +40,7 @@ final class PolledShards implements AutoCloseable
         {
             hasBegun = true;
             map = null;
-            thread.scheduleWithFixedDelay(() -> ShardPage.ask(first.get()).ifPresent(told ->
+            VitalThreads.repeat(thread, () -> ShardPage.ask(first.get()).ifPresent(told ->
             {
                 map = told;
                 listener.accept(told);

@@ -1,5 +1,7 @@
 package io.gavel.trading.fix;
 
+import io.gavel.threads.VitalThreads;
+
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -38,7 +40,7 @@ final class Cycles
     void startTicks()
     {
         // A tick is always a new step, so the loop notices a step that holds it up.
-        ticks = timer.scheduleWithFixedDelay(() -> loop.execute(this::onTick), TICK_NS, TICK_NS, TimeUnit.NANOSECONDS);
+        ticks = VitalThreads.repeat(timer, () -> loop.execute(this::onTick), TICK_NS, TICK_NS, TimeUnit.NANOSECONDS);
     }
 
     void stopTicks()

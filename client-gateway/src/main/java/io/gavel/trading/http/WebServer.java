@@ -6,6 +6,7 @@ import io.gavel.gateway.http.HttpSettings;
 import io.gavel.gateway.http.JavalinServer;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.monitoring.Meters;
+import io.gavel.threads.VitalThreads;
 import io.gavel.trading.groups.GroupsFile;
 import io.gavel.trading.groups.ParticipantSet;
 import io.gavel.trading.keys.Key;
@@ -25,6 +26,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.handler.EagerContentHandler;
 import org.eclipse.jetty.server.handler.GracefulHandler;
 
+import javax.net.ssl.SSLContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.SocketAddress;
@@ -48,7 +50,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 
 /** Serves dialects on one port. No thread of it waits for a client that is slow to send or to read. */
 public final class WebServer implements AutoCloseable
@@ -173,8 +174,8 @@ public final class WebServer implements AutoCloseable
             throw new IOException("cannot serve on " + settings.host + ":" + settings.port +
                 ": choose another port or address, or end the process that has it", e);
         }
-        clock.scheduleWithFixedDelay(requests::onSecond, 1, 1, TimeUnit.SECONDS);
-        clock.scheduleWithFixedDelay(requests::expireAnswers, 0, EXPIRY_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        VitalThreads.repeat(clock, requests::onSecond, 1, 1, TimeUnit.SECONDS);
+        VitalThreads.repeat(clock, requests::expireAnswers, 0, EXPIRY_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
     /** Reads the file of groups that settings name; null for none. An IllegalArgumentException refuses a wrong one. */
@@ -209,7 +210,7 @@ public final class WebServer implements AutoCloseable
         {
             http.setRequestHeaderSize(HEADERS_BYTES_MAX);
             connector = new GuardedConnector(jetty, http, settings, limits);
-            clock.scheduleWithFixedDelay(connector::closeStalled, 1, 1, TimeUnit.SECONDS);
+            VitalThreads.repeat(clock, connector::closeStalled, 1, 1, TimeUnit.SECONDS);
             return connector;
         });
         // A request is looked at once its body is there, or more than a body may have.

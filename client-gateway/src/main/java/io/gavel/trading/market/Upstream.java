@@ -3,6 +3,7 @@ package io.gavel.trading.market;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.process.Threads;
 import io.gavel.text.MessageParts;
+import io.gavel.threads.VitalThreads;
 import io.gavel.trading.http.Errors;
 import io.gavel.trading.http.TradingJson;
 import io.gavel.trading.marketdata.MarketGateways;
@@ -107,7 +108,7 @@ public final class Upstream implements AutoCloseable
         thread =
             new ScheduledThreadPoolExecutor(1, Threads.daemons(threadName), new ThreadPoolExecutor.DiscardPolicy());
         final long periodMs = TIMEOUT.toMillis();
-        thread.scheduleWithFixedDelay(this::sweep, periodMs, periodMs, TimeUnit.MILLISECONDS);
+        VitalThreads.repeat(thread, this::sweep, periodMs, periodMs, TimeUnit.MILLISECONDS);
     }
 
     /** The error for a client that asks for market data while there is none. */

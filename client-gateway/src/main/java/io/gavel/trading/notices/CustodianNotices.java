@@ -6,6 +6,7 @@ import io.gavel.notifier.Notice;
 import io.gavel.notifier.Outbox;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
+import io.gavel.threads.VitalThreads;
 import io.gavel.trading.service.Custody;
 import io.gavel.trading.service.Lookups;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -41,7 +42,7 @@ final class CustodianNotices implements AutoCloseable
         this.outbox = outbox;
         this.custody = custody;
         this.lookups = lookups;
-        thread.scheduleWithFixedDelay(() -> attempt("custodians", this::poll), 0, POLL_MS, TimeUnit.MILLISECONDS);
+        VitalThreads.repeat(thread, () -> attempt("custodians", this::poll), 0, POLL_MS, TimeUnit.MILLISECONDS);
     }
 
     /** With its name, since a restore that loses it may give its id to somebody else. */

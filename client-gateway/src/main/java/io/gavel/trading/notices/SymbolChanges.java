@@ -7,6 +7,7 @@ import io.gavel.notifier.Outbox;
 import io.gavel.notifier.Topic;
 import io.gavel.process.Threads;
 import io.gavel.schema.CorporateActionType;
+import io.gavel.threads.VitalThreads;
 import io.gavel.trading.groups.ParticipantSet;
 import io.gavel.trading.records.RecordsReader;
 import io.gavel.trading.service.Lookups;
@@ -45,7 +46,7 @@ final class SymbolChanges implements AutoCloseable
         this.outbox = outbox;
         this.lookups = lookups;
         source = SOURCE + " of " + ActiveTraders.sourceOf(served);
-        thread.scheduleWithFixedDelay(this::poll, 0, POLL_SECONDS, TimeUnit.SECONDS);
+        VitalThreads.repeat(thread, this::poll, 0, POLL_SECONDS, TimeUnit.SECONDS);
     }
 
     private void poll()

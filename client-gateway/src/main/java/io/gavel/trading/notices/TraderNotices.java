@@ -9,6 +9,7 @@ import io.gavel.notifier.Outbox;
 import io.gavel.notifier.Topic;
 import io.gavel.process.Threads;
 import io.gavel.schema.RejectReason;
+import io.gavel.threads.VitalThreads;
 import io.gavel.trading.groups.ParticipantSet;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.LimitWarning;
@@ -93,8 +94,8 @@ public final class TraderNotices implements AutoCloseable
         this.served = served;
         active = new ActiveTraders(outbox, subscriptions, served, this::follow);
         notifier.api().onChoices(this::onChoices);
-        thread.scheduleWithFixedDelay(() -> attempt(this::walk), 0, WALK_MS, TimeUnit.MILLISECONDS);
-        thread.scheduleWithFixedDelay(() -> attempt(this::poll), 0, POLL_SECONDS, TimeUnit.SECONDS);
+        VitalThreads.repeat(thread, () -> attempt(this::walk), 0, WALK_MS, TimeUnit.MILLISECONDS);
+        VitalThreads.repeat(thread, () -> attempt(this::poll), 0, POLL_SECONDS, TimeUnit.SECONDS);
         symbolChanges = new SymbolChanges(outbox, lookups, served);
     }
 

@@ -2,6 +2,7 @@ package io.gavel.trading.records;
 
 import io.gavel.cache.RecentMap;
 import io.gavel.client.ExecutionReport;
+import io.gavel.process.AgentThread;
 import io.gavel.trading.records.LiveRows.Page;
 import io.gavel.trading.records.RecordsReader.Extent;
 import io.gavel.venue.OrderParties;
@@ -9,7 +10,6 @@ import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -66,7 +66,7 @@ public final class Updates implements AutoCloseable
     private final Records records;
     private final LiveRows live;
     private final IntConsumer onKeysChanged;
-    private final AgentRunner runner;
+    private final AgentThread runner;
     private final SeenIds seenIds = new SeenIds();
     private final Sleeper sleeper = new Sleeper().alertedBy(() -> 0);
     private final Queue<Held> held = new ConcurrentLinkedQueue<>();
@@ -211,8 +211,8 @@ public final class Updates implements AutoCloseable
         this.onKeysChanged = onKeysChanged;
         tailSeq = records.eventSeq();
         records.tailedBy(sleeper, () -> !held.isEmpty() || live.isWorthReading(tailSeq, this::isAwaited));
-        runner = new AgentRunner(sleeper, error -> LOGGER.log(Level.ERROR, "updates", error), null, new TailAgent());
-        AgentRunner.startOnThread(runner);
+        runner = new AgentThread(sleeper, error -> LOGGER.log(Level.ERROR, "updates", error), new TailAgent());
+        runner.start();
     }
 
     /**

@@ -6,6 +6,7 @@ import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.http.EventLoops;
 import io.gavel.gateway.http.HttpSettings;
 import io.gavel.monitoring.Meters;
+import io.gavel.process.AgentThread;
 import io.gavel.proof.RelayFrame;
 import io.gavel.trading.http.WebServer;
 import io.gavel.venue.DriverDirectory;
@@ -24,7 +25,6 @@ import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.AgentRunner;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -65,7 +65,7 @@ public final class SdkRelay implements AutoCloseable
     private final KnownMembers members;
     private final Future<?> membersWatch;
     private final FeedDriver driver;
-    private final AgentRunner runner;
+    private final AgentThread runner;
     private final Channel server;
 
     /**
@@ -85,9 +85,9 @@ public final class SdkRelay implements AutoCloseable
         membersWatch = this.members.watch();
         logons.allowCoreThreadTimeOut(true);
         driver = new FeedDriver(DriverDirectory.create(), "gavel-sdk-relay");
-        runner = new AgentRunner(
-            driver.feeds(agent.sleeper), (error) -> LOGGER.log(Level.ERROR, "SDK relay", error), null, agent);
-        AgentRunner.startOnThread(runner);
+        runner = new AgentThread(
+            driver.feeds(agent.sleeper), (error) -> LOGGER.log(Level.ERROR, "SDK relay", error), agent);
+        runner.start();
         final ChannelFuture bound = EventLoops.server(this::open).group(eventLoop)
             .option(ChannelOption.SO_REUSEADDR, true).childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,

@@ -13,6 +13,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
@@ -204,6 +205,10 @@ public final class ClientAgent implements Runnable
                 isOver = true;
                 transport.close();
                 session.failQueued();
+                if (!isClosing && session.connected().state() == Future.State.SUCCESS)
+                {
+                    listeners.onConnection((listener) -> listener.onEnded(session.terminalCause()));
+                }
                 onEnd.run();
             }
         }

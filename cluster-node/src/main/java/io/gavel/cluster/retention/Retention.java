@@ -18,6 +18,7 @@ import io.gavel.cluster.storage.StorageException;
 import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
 import io.gavel.process.Threads;
+import io.gavel.threads.VitalThreads;
 import io.gavel.venue.ConsumerCalls;
 import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.LogProgress;
@@ -137,7 +138,7 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
     private void schedule(final String harm, final Duty duty)
     {
         final int[] failed = {0};
-        threads.scheduleWithFixedDelay(() ->
+        VitalThreads.repeat(threads, () ->
         {
             try
             {

@@ -3,6 +3,7 @@ package io.gavel.notifier;
 import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.monitoring.Meters;
 import io.gavel.process.Threads;
+import io.gavel.threads.VitalThreads;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -36,7 +37,7 @@ final class Dispatcher implements AutoCloseable
     private final Keys keys;
     private final Clock clock;
     private final List<Lane> lanes = new CopyOnWriteArrayList<>();
-    private final Thread thread = Threads.daemons("notifier").newThread(this::run);
+    private final Thread thread = Threads.daemons("notifier").newThread(VitalThreads.loop(this::run));
     private volatile List<DeadLetters.Count> counts = List.of();
     private volatile boolean isClosed;
     private volatile long wokenNs = System.nanoTime();

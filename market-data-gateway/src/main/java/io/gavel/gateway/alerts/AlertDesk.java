@@ -1,5 +1,6 @@
 package io.gavel.gateway.alerts;
 
+import io.gavel.format.Disks;
 import io.gavel.gateway.book.Market;
 import io.gavel.gateway.book.Markets;
 import io.gavel.gateway.book.Trade;
@@ -10,18 +11,20 @@ import io.gavel.gateway.republish.TradeListener;
 import io.gavel.notifier.AlertCall;
 import io.gavel.notifier.Notifier;
 import io.gavel.notifier.NotifierSettings;
+import io.gavel.process.AgentThread;
 import io.gavel.schema.InstrumentAdjustedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.threads.VitalThreads;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -61,9 +64,10 @@ public final class AlertDesk implements Alerts, TradeListener
     private final ManyToOneConcurrentArrayQueue<Runnable> tasks = new ManyToOneConcurrentArrayQueue<>(TASKS_MAX);
     // Null where the notifier is the caller's.
     private final Notifier ownNotifier;
-    private final AgentRunner runner;
+    private final AgentThread runner;
     // The thread has no deadlines, so its work does not shorten its sleeps.
     private final Sleeper sleeper = new Sleeper().alertedBy(() -> 0);
+    private final Path directory;
     private final AlertStore store;
     private final TriggerRelay relay;
     private final KeptTriggers triggers;
@@ -115,6 +119,7 @@ public final class AlertDesk implements Alerts, TradeListener
     private AlertDesk(final Path directory, final int alertsMax, final Notifier notifier, final boolean isOwn,
         final int triggerRoom) throws IOException
     {
+        this.directory = directory;
         ownNotifier = isOwn ? notifier : null;
         try
         {
@@ -129,9 +134,9 @@ public final class AlertDesk implements Alerts, TradeListener
         }
         triggers = new KeptTriggers(store);
         alerts = new KeptAlerts(store, alertsMax, triggers, this::onTrigger);
-        runner = new AgentRunner(sleeper,
-            error -> LOGGER.log(Level.ERROR, "alerts: " + error.getMessage(), error), null, new Loop());
-        AgentRunner.startOnThread(runner);
+        runner = new AgentThread(sleeper,
+            error -> LOGGER.log(Level.ERROR, "alerts: " + error.getMessage(), error), new Loop());
+        runner.start();
     }
 
     /** The notifier that a directory has where no other one is named, with more of its settings. */
@@ -164,19 +169,24 @@ public final class AlertDesk implements Alerts, TradeListener
             }
             catch (final IOException | RuntimeException e)
             {
-                throw new IllegalStateException("they can't be loaded, and the gateway goes on without them: " +
-                    e.getMessage(), e);
+                if (Disks.isFull(directory))
+                {
+                    throw new IllegalStateException("they can't be loaded on a full disk: " + e.getMessage(), e);
+                }
+                // A new start would go on without what is damaged, and that is for a person to decide.
+                isClosed = true;
+                LOGGER.log(Level.ERROR,
+                    "alerts: they can't be loaded, and the gateway goes on without them: " + e.getMessage(), e);
             }
         }
 
         @Override
         public int doWork()
         {
-            final int work = trades.drain(AlertDesk.this::look, TRADES_AT_ONCE);
+            final int work = isClosed ? 0 : trades.drain(AlertDesk.this::look, TRADES_AT_ONCE);
             return work + tasks.drain(Runnable::run, TASKS_AT_ONCE);
         }
 
-        /** Also where the alerts could not be loaded: the feed goes on without them. */
         @Override
         public void onClose()
         {
@@ -278,6 +288,11 @@ public final class AlertDesk implements Alerts, TradeListener
         try
         {
             next.work().run();
+        }
+        catch (final UncheckedIOException e)
+        {
+            // The next start looks at the trade again.
+            VitalThreads.fail(e);
         }
         catch (final RuntimeException e)
         {

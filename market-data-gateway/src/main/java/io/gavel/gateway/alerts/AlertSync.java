@@ -3,6 +3,8 @@ package io.gavel.gateway.alerts;
 import io.gavel.format.Boot;
 import io.gavel.format.SyncedFiles;
 import io.gavel.process.Threads;
+import io.gavel.threads.VitalThreads;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
@@ -79,7 +81,7 @@ final class AlertSync
         syncFiles();
         writeMark(alertId + IDS_AHEAD, triggerId + IDS_AHEAD);
         thread = Executors.newSingleThreadScheduledExecutor(Threads.daemons("alerts-sync"));
-        thread.scheduleWithFixedDelay(this::trySync, 1, 1, TimeUnit.SECONDS);
+        VitalThreads.repeat(thread, this::trySync, 1, 1, TimeUnit.SECONDS);
     }
 
     /** Before ids are given out. 0 stands for none. */

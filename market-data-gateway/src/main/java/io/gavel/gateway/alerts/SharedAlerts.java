@@ -18,11 +18,12 @@ import io.gavel.notifier.Notifier;
 import io.gavel.notifier.Outbox;
 import io.gavel.notifier.Store;
 import io.gavel.notifier.Transaction;
+import io.gavel.process.AgentThread;
 import io.gavel.process.Threads;
+import io.gavel.threads.VitalThreads;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.AgentRunner;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -58,7 +59,7 @@ public final class SharedAlerts implements Alerts, TradeListener
     private final int alertsMax;
     private final Matcher matcher;
     private final Sleeper sleeper = new Sleeper().sleepMaxNs(TimeUnit.MILLISECONDS.toNanos(10));
-    private final AgentRunner runner;
+    private final AgentThread runner;
     private final TriggerFeed feed;
     private final ScheduledExecutorService upkeep =
         Executors.newSingleThreadScheduledExecutor(Threads.daemons("alerts-upkeep"));
@@ -94,8 +95,8 @@ public final class SharedAlerts implements Alerts, TradeListener
         outbox = notifier.outbox();
         matcher = new Matcher(venue, republisher, store, schema.database(), outbox, alertsMax);
         feed = new TriggerFeed(store);
-        runner = new AgentRunner(sleeper, error -> LOGGER.log(Level.ERROR, "alerts", error), null, matcher);
-        AgentRunner.startOnThread(runner);
+        runner = new AgentThread(sleeper, error -> LOGGER.log(Level.ERROR, "alerts", error), matcher);
+        runner.start();
         repeat(OUTCOMES_MS, this::bringBack);
         repeat(TRIM_MS, this::trim);
     }
@@ -132,7 +133,7 @@ public final class SharedAlerts implements Alerts, TradeListener
 
     private void repeat(final long intervalMs, final Consumer<AlertTables> task)
     {
-        upkeep.scheduleWithFixedDelay(() ->
+        VitalThreads.repeat(upkeep, () ->
         {
             try
             {

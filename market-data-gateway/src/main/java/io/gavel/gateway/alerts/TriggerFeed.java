@@ -4,6 +4,7 @@ import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.notifier.Store;
 import io.gavel.process.Threads;
+import io.gavel.threads.VitalThreads;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -38,7 +39,7 @@ final class TriggerFeed implements AutoCloseable
     TriggerFeed(final Store store)
     {
         this.store = store;
-        thread.scheduleWithFixedDelay(this::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
+        VitalThreads.repeat(thread, this::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
     }
 
     private void poll()

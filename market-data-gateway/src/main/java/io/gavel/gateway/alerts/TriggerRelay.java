@@ -7,6 +7,7 @@ import io.gavel.gateway.republish.ShardIds;
 import io.gavel.notifier.AlertCall;
 import io.gavel.notifier.Outbox;
 import io.gavel.process.Threads;
+import io.gavel.threads.VitalThreads;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -36,7 +37,7 @@ final class TriggerRelay implements AutoCloseable
     private final AlertDesk desk;
     private final Outbox outbox;
     private final String source;
-    private final Thread thread = Threads.daemons("alerts-relay").newThread(this::run);
+    private final Thread thread = Threads.daemons("alerts-relay").newThread(VitalThreads.loop(this::run));
     private volatile boolean isClosed;
     private long loadedId;
     // Their calls may never have reached this notifier. It leaves out those that it has.

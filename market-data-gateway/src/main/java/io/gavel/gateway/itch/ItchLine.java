@@ -10,12 +10,12 @@ import io.gavel.gateway.http.Route;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.gateway.republish.Json;
 import io.gavel.monitoring.Meters;
+import io.gavel.process.AgentThread;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -45,7 +45,7 @@ public final class ItchLine implements AutoCloseable
     private final Path directory;
     private ItchCheckpoint from;
     private ItchPublisher publisher;
-    private AgentRunner runner;
+    private AgentThread runner;
     private volatile Checkpoint stored;
     private volatile long checkpointDueNs;
 
@@ -90,9 +90,9 @@ public final class ItchLine implements AutoCloseable
                 .beginWithSnapshot(REPLAY_MAX_BYTES).resumeWhenPurged().stopOnFailure());
             from = null;
             checkpointDueNs = System.nanoTime() + CHECKPOINT_INTERVAL_NS;
-            runner = new AgentRunner(driver.feedsReader(publisher.sleeper()).sleepMinMs(1),
-                (error) -> LOGGER.log(Level.ERROR, "ITCH thread", error), null, new LineAgent(feed));
-            AgentRunner.startOnThread(runner);
+            runner = new AgentThread(driver.feedsReader(publisher.sleeper()).sleepMinMs(1),
+                (error) -> LOGGER.log(Level.ERROR, "ITCH thread", error), new LineAgent(feed));
+            runner.start();
         }
     }
 

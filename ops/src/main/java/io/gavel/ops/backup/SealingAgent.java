@@ -2,6 +2,7 @@ package io.gavel.ops.backup;
 
 import io.gavel.ops.venue.FolderBackup;
 import io.gavel.threads.Daemons;
+import io.gavel.threads.VitalThreads;
 
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -19,7 +20,7 @@ final class SealingAgent implements AutoCloseable
 
     SealingAgent(final FolderBackup backup, final Consumer<String> warnings)
     {
-        thread.scheduleWithFixedDelay(() ->
+        VitalThreads.repeat(thread, () ->
         {
             final List<String> found = backup.round();
             found.stream().filter(each -> !problems.contains(each) && !thread.isShutdown()).forEach(warnings);

@@ -211,6 +211,13 @@ public final class ClientGatewayServeCommand extends ServerCommand
                     failures.offer(new CommandFailure("another session has taken the participant's connection over: " +
                         "give each gateway one of its own by --connection"));
                 }
+
+                @Override
+                public void onEnded(final Throwable cause)
+                {
+                    failures.offer(
+                        new CommandFailure("the session with the venue has ended: " + Errors.describe(cause), cause));
+                }
             });
         settings.directory = data;
         settings.marketData = marketData;

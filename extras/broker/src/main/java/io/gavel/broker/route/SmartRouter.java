@@ -7,6 +7,7 @@ import io.gavel.broker.OrderRequest;
 import io.gavel.broker.Router;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import io.gavel.threads.VitalThreads;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -57,7 +58,7 @@ public final class SmartRouter implements Router, AutoCloseable
         marketData.forEach((venue, uri) -> feeds.put(venue, new VenueFeed(venue, uri, http, nanoTime)));
         curves = new VolumeCurves(marketData.values().iterator().next(), http);
         timer = Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "router-feeds"));
-        feeds.values().forEach(feed -> timer.scheduleWithFixedDelay(feed::keepAlive, 0, 1, TimeUnit.SECONDS));
+        feeds.values().forEach(feed -> VitalThreads.repeat(timer, feed::keepAlive, 0, 1, TimeUnit.SECONDS));
     }
 
     private static boolean isHttp(final URI uri)

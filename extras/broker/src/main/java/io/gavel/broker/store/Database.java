@@ -2,6 +2,7 @@ package io.gavel.broker.store;
 
 import io.gavel.broker.RefusedException;
 import io.gavel.process.Threads;
+import io.gavel.threads.VitalThreads;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -52,7 +53,7 @@ public final class Database implements AutoCloseable
     private final BlockingQueue<Job<?>> queue = new LinkedBlockingQueue<>(QUEUE_MAX);
     private final Semaphore reading = new Semaphore(READERS);
     private final Queue<Sql> idleReaders = new ArrayBlockingQueue<>(READERS);
-    private final Thread thread = new Thread(this::run, "broker-database");
+    private final Thread thread = new Thread(VitalThreads.loop(this::run), "broker-database");
     private final ScheduledExecutorService checkpoints =
         Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "broker-checkpoint"));
     private final String name;
@@ -131,7 +132,7 @@ public final class Database implements AutoCloseable
         thread.start();
         if (dialect.isSqlite())
         {
-            checkpoints.scheduleWithFixedDelay(
+            VitalThreads.repeat(checkpoints,
                 this::checkpoint, CHECKPOINT_SECONDS, CHECKPOINT_SECONDS, TimeUnit.SECONDS);
         }
     }

@@ -6,6 +6,7 @@ import io.gavel.broker.books.Books;
 import io.gavel.broker.books.Routing;
 import io.gavel.broker.store.Database;
 import io.gavel.process.Threads;
+import io.gavel.threads.VitalThreads;
 import io.gavel.venue.OrderParties;
 
 import java.time.Duration;
@@ -56,7 +57,7 @@ public final class Dealer implements AutoCloseable
         for (final BrokerSettings.Venue venue : settings.venues())
         {
             states.put(venue.name(), "starting");
-            threads.add(new Thread(() -> serve(venue), "broker-venue-" + venue.name()));
+            threads.add(new Thread(VitalThreads.loop(() -> serve(venue)), "broker-venue-" + venue.name()));
         }
         threads.forEach(Thread::start);
     }

@@ -9,6 +9,7 @@ import io.gavel.notifier.Outbox;
 import io.gavel.notifier.Topic;
 import io.gavel.process.Threads;
 import io.gavel.schema.CancelReason;
+import io.gavel.threads.VitalThreads;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -33,7 +34,7 @@ final class NotificationRelay implements AutoCloseable
     private static final long RETRY_MS = 1_000;
     private static final long UNKNOWN = -1;
 
-    private final Thread thread = new Thread(this::run, "broker-notifications");
+    private final Thread thread = new Thread(VitalThreads.loop(this::run), "broker-notifications");
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Broker broker;
     private final Outbox outbox;

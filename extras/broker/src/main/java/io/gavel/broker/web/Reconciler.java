@@ -1,10 +1,10 @@
 package io.gavel.broker.web;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.gavel.broker.Broker;
 import io.gavel.broker.BrokerSettings;
+import io.gavel.threads.VitalThreads;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -16,6 +16,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /** Once in each UTC day, compares the omnibus accounts with the statements and the customers. Stores what it finds. */
 final class Reconciler implements AutoCloseable
@@ -51,7 +53,7 @@ final class Reconciler implements AutoCloseable
     {
         this.broker = broker;
         this.settings = settings;
-        thread.scheduleWithFixedDelay(this::reconcileWhatIsDue, 1, 1, TimeUnit.MINUTES);
+        VitalThreads.repeat(thread, this::reconcileWhatIsDue, 1, 1, TimeUnit.MINUTES);
     }
 
     /** Who asks while it is under way gets the same result. */

@@ -7,6 +7,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.status.ReceiverPos;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.gavel.packet.Packets;
+import io.gavel.threads.VitalThreads;
 import io.gavel.venue.AeronNeeds;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.DriverFiles;
@@ -37,6 +38,7 @@ public final class FeedDriver implements AutoCloseable
     private MediaDriver driver;
     private Aeron aeron;
     private DriverFiles files;
+    private volatile boolean isClosing;
 
     /** Starts both in a directory, which is closed with them. */
     public FeedDriver(final DriverDirectory directory, final String clientName)
@@ -64,6 +66,7 @@ public final class FeedDriver implements AutoCloseable
                 .aeronDirectoryName(driver.aeronDirectoryName())
                 .clientName(clientName)
                 .idleStrategy(conductor)
+                .threadFactory((client) -> new Thread(() -> runClient(client)))
                 .availableImageHandler(this::onImage)
                 .errorHandler((error) -> LOGGER.log(System.Logger.Level.WARNING, "aeron: " + error)));
             files = new DriverFiles(directory);
@@ -102,6 +105,16 @@ public final class FeedDriver implements AutoCloseable
         return reader.alertedBy(commands::get).wakes(sleeper);
     }
 
+    // Aeron ends a client for good once its process has stood still for ten seconds. No feed could go on then.
+    private void runClient(final Runnable client)
+    {
+        client.run();
+        if (!isClosing)
+        {
+            VitalThreads.fail(new IllegalStateException("the client of the media driver has ended"));
+        }
+    }
+
     private void onImage(final Image image)
     {
         if (image.subscription().channel().endsWith("alias=" + EventStream.UNHURRIED_ALIAS))
@@ -121,6 +134,7 @@ public final class FeedDriver implements AutoCloseable
     @Override
     public void close()
     {
+        isClosing = true;
         CloseHelper.quietCloseAll(files, aeron, driver, directory);
     }
 }

@@ -6,6 +6,7 @@ import io.gavel.events.LostEvents;
 import io.gavel.events.LostEventsException;
 import io.gavel.events.PurgedEventsException;
 import io.gavel.process.Threads;
+import io.gavel.threads.VitalThreads;
 import io.gavel.venue.KnownMembers;
 import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
@@ -102,7 +103,7 @@ final class SourceSelector implements Runnable, AutoCloseable
         this.avoidUntilNs = new long[size];
         Arrays.fill(avoidUntilNs, System.nanoTime());
         this.askAgainNs = avoidUntilNs.clone();
-        this.thread = Threads.daemons("event-feed-selector").newThread(this);
+        this.thread = Threads.daemons("event-feed-selector").newThread(VitalThreads.loop(this));
     }
 
     /** The members as the venue has them now. */

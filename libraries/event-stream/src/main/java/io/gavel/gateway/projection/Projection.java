@@ -11,6 +11,7 @@ import io.gavel.gateway.feed.FeedPace;
 import io.gavel.gateway.feed.MergedPlace;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.monitoring.Meters;
+import io.gavel.process.AgentThread;
 import io.gavel.process.Threads;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
@@ -18,7 +19,6 @@ import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -69,7 +69,7 @@ public abstract class Projection<R> implements AutoCloseable
     private final long commitIntervalNs;
     private final BiFunction<Checkpoint, EventListener, Stream> streams;
     private final Follower follower = new Follower();
-    private final AgentRunner runner;
+    private final AgentThread runner;
     private final Sleeper sleeper = new Sleeper();
     private final Queue<Question<?, R>> questions = new ConcurrentLinkedQueue<>();
     private final Queue<Need> needs = new ConcurrentLinkedQueue<>();
@@ -196,7 +196,7 @@ public abstract class Projection<R> implements AutoCloseable
         this.streams = streams;
         readers = new ThreadPoolExecutor(READERS, READERS, 0, TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(QUESTIONS_MAX), Threads.daemons(name + "-reader"));
-        runner = new AgentRunner(sleeper, error -> LOGGER.log(Level.ERROR, name, error), null, follower);
+        runner = new AgentThread(sleeper, error -> LOGGER.log(Level.ERROR, name, error), follower);
     }
 
     /** Migrates the tables, and takes the right to write; false where another process has it. */
@@ -216,7 +216,7 @@ public abstract class Projection<R> implements AutoCloseable
     /** Begins to follow the venue. */
     protected final void start()
     {
-        AgentRunner.startOnThread(runner);
+        runner.start();
     }
 
     /** Completes once a newer build has locked this one out of the database. The process should end then. */

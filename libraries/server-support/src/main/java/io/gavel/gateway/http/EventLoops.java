@@ -1,5 +1,6 @@
 package io.gavel.gateway.http;
 
+import io.gavel.threads.VitalThreads;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
@@ -21,8 +22,18 @@ public final class EventLoops
     /** The threads don't keep the JVM alive. */
     public static EventLoopGroup start(final int threads, final String name)
     {
-        return new MultiThreadIoEventLoopGroup(
+        final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
             threads, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
+        // Netty only logs what ends a loop.
+        group.forEach(loop -> loop.terminationFuture().addListener(end ->
+        {
+            if (!end.isSuccess())
+            {
+                VitalThreads.fail(end.cause());
+            }
+        }));
+
+        return group;
     }
 
     /** A server that hands each new connection on, to get its pipeline. The caller gives it loops, and binds it. */

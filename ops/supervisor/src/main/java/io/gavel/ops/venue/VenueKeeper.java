@@ -2,6 +2,7 @@ package io.gavel.ops.venue;
 
 import io.gavel.ops.cli.Errors;
 import io.gavel.process.Threads;
+import io.gavel.threads.VitalThreads;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ public final class VenueKeeper implements AutoCloseable
     private final Consumer<String> progress;
     private final Map<ChildProcess, Watch> watches = new HashMap<>();
     private final AtomicInteger restarts = new AtomicInteger();
-    private final Thread thread = new Thread(this::run, "venue-keeper");
+    private final Thread thread = new Thread(VitalThreads.loop(this::run), "venue-keeper");
     private volatile boolean isRunning = true;
     private volatile boolean keepsNodes = true;
     // Where an operator puts those files; null where there is no such place.
