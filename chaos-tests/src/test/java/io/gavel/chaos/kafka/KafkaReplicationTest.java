@@ -111,6 +111,8 @@ class KafkaReplicationTest
         assertEquals(EXPORTS, export("new", 0));
         assertSafe("new");
         assertEquals("4194304", config("new.position").get("segment.bytes").value());
+        assertEquals("-1", config("new.public").get("retention.ms").value());
+        assertEquals("-1", config("new.private").get("retention.ms").value());
     }
 
     @Test

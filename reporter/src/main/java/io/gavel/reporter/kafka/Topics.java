@@ -49,6 +49,8 @@ final class Topics implements AutoCloseable
     private static final String COMPACTED = "compact";
     // Compaction would keep only the last event of each key.
     private static final String KEPT = "delete";
+    // The brokers' default of seven days would delete events that a consumer has yet to read, and tell nobody.
+    private static final Map<String, String> FOR_EVER = Map.of("retention.ms", "-1", "retention.bytes", "-1");
 
     final String publicTopic;
     final String privateTopic;
@@ -127,7 +129,7 @@ final class Topics implements AutoCloseable
             if (!existing.contains(topic))
             {
                 replication.create(topic, 0 == context.partitions ? PARTITIONS_DEFAULT : context.partitions,
-                    context.replicas, KEPT, Map.of());
+                    context.replicas, KEPT, FOR_EVER);
             }
         }
         if (!existing.contains(position.topic()))
