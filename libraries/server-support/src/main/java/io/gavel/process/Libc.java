@@ -28,6 +28,8 @@ final class Libc
         link("open", ofInt(ADDRESS, JAVA_INT), WITH_ERRNO, Linker.Option.firstVariadicArg(2));
     static final MethodHandle SYNC_FILE_RANGE =
         link("sync_file_range", ofInt(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT), WITH_ERRNO);
+    static final MethodHandle FALLOCATE =
+        link("fallocate", ofInt(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG), WITH_ERRNO);
     static final MethodHandle CLOSE = link("close", ofInt(JAVA_INT));
 
     private static final MethodHandle STRERROR = link("strerror", FunctionDescriptor.of(ADDRESS, JAVA_INT));

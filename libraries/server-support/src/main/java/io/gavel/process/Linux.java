@@ -2,6 +2,7 @@ package io.gavel.process;
 
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
@@ -17,6 +18,7 @@ public final class Linux
     private static final int PRIO_PROCESS = 0;
     private static final int CLOCK_PROCESS_CPUTIME_ID = 2;
     private static final int O_RDONLY_CLOEXEC = 0x8_0000;
+    private static final int O_WRONLY_CLOEXEC = 0x8_0001;
     private static final int SYNC_FILE_RANGE_WRITE_AND_WAIT = 7;
 
     private Linux()
@@ -69,6 +71,17 @@ public final class Linux
         });
     }
 
+    /** Gives a file's holes their room on the disk. It releases all locks that this process has on the file. */
+    public static void allocate(final Path file) throws IOException
+    {
+        final long length = Files.size(file);
+        try (OpenFile open = new OpenFile(file, O_WRONLY_CLOEXEC))
+        {
+            Libc.callOrThrow("cannot reserve room for " + file,
+                (_, errno) -> (int)Libc.FALLOCATE.invokeExact(errno, open.descriptor, 0, 0L, length));
+        }
+    }
+
     private static boolean setScheduler(final int threadId, final int policy, final int priority)
     {
         return 0 == Libc.call(arena ->
@@ -84,9 +97,14 @@ public final class Linux
         /** Closing it releases all locks that this process has on the file, so don't open a file that has any. */
         public OpenFile(final Path path) throws IOException
         {
+            this(path, O_RDONLY_CLOEXEC);
+        }
+
+        private OpenFile(final Path path, final int flags) throws IOException
+        {
             this.path = path;
             descriptor = Libc.callOrThrow("cannot open " + path, (arena, errno) ->
-                (int)Libc.OPEN.invokeExact(errno, arena.allocateFrom(path.toString()), O_RDONLY_CLOEXEC));
+                (int)Libc.OPEN.invokeExact(errno, arena.allocateFrom(path.toString()), flags));
         }
 
         /** Returns when the disk has taken the part's changed pages. That is no sync: a power cut may lose them. */

@@ -395,7 +395,15 @@ public final class AlertDesk implements Alerts, TradeListener
         final long expiresNs,
         final String url)
     {
-        return ask(() -> alerts.add(new Alert(0, user, condition, pauseSeconds, 0, expiresNs, url)));
+        return ask(() ->
+        {
+            if (Disks.isFull(directory))
+            {
+                throw new ApiException(503, Refusals.UNAVAILABLE, "this gateway's disk is full: try again later");
+            }
+
+            return alerts.add(new Alert(0, user, condition, pauseSeconds, 0, expiresNs, url));
+        });
     }
 
     @Override

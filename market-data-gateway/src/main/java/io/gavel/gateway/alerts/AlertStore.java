@@ -145,6 +145,8 @@ final class AlertStore implements AutoCloseable
         sync = new AlertSync(directory, List.of(OutsideListings.FILE_NAME, TRIGGERS_FILE, ALERTS_FILE, POSITION_FILE));
         alerts = open(ALERTS_FILE, ALERTS, alertsMax, ALERT_LENGTH);
         triggers = open(TRIGGERS_FILE, TRIGGERS, triggerRoom, TRIGGER_LENGTH);
+        List.of(POSITION_FILE, TRIGGERS_FILE, ALERTS_FILE)
+            .forEach(name -> MapFile.reserveRoom(directory.resolve(name)));
         if (sync.isAfterPowerCut())
         {
             removeTorn(alerts, ALERTS, AlertStore::alert);

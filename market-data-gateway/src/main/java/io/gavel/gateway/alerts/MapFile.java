@@ -1,8 +1,14 @@
 package io.gavel.gateway.alerts;
 
+import io.gavel.process.Linux;
+import net.openhft.chronicle.core.Jvm;
+import net.openhft.chronicle.hash.impl.SizePrefixedBlob;
+import net.openhft.chronicle.map.ChronicleMap;
+import net.openhft.chronicle.map.ChronicleMapBuilder;
+
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
@@ -10,10 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import net.openhft.chronicle.core.Jvm;
-import net.openhft.chronicle.hash.impl.SizePrefixedBlob;
-import net.openhft.chronicle.map.ChronicleMap;
-import net.openhft.chronicle.map.ChronicleMapBuilder;
 
 /** Opens the files of Chronicle Maps, also those that a killed process left. */
 final class MapFile
@@ -57,6 +59,25 @@ final class MapFile
         }
         return Files.exists(file) ?
             builder.recoverPersistedTo(file.toFile(), true) : builder.createPersistedTo(file.toFile());
+    }
+
+    /**
+     * Gives a mapped file all its room on the disk, as a write to a hole on a full disk ends the process. A file that
+     * would take more than half of the free space keeps its holes, as a node may need that space.
+     */
+    static void reserveRoom(final Path file)
+    {
+        if (Linux.isThisSystem() && file.toFile().getUsableSpace() > 2 * file.toFile().length())
+        {
+            try
+            {
+                Linux.allocate(file);
+            }
+            catch (final IOException e)
+            {
+                LOGGER.log(Level.WARNING, e.getMessage() + ": the gateway ends if this disk gets full");
+            }
+        }
     }
 
     /** A map off the heap that ends with the process. */

@@ -1,15 +1,22 @@
 package io.gavel.gateway.alerts;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.gateway.GatewayRig;
 import io.gavel.gateway.alerts.Condition.Kind;
 import io.gavel.gateway.republish.ApiException;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,14 +31,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class AlertDeskTest
@@ -238,6 +242,22 @@ class AlertDeskTest
         open();
         final int left = desk.alerts("ann", 0, 1_000).join().size();
         assertTrue(left > 0 && left < 1_000, left + " are left");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldLeaveNoHoleInItsFilesThatAFullDiskCouldNotFill() throws Exception
+    {
+        add(Kind.AT_OR_ABOVE, 20_000, 0, Alert.NEVER);
+
+        for (final String name : List.of("alerts.position", "alerts.dat", "triggers.dat"))
+        {
+            final Path file = directory.resolve(name);
+            try (InputStream blocks = new ProcessBuilder("stat", "-c%b", file.toString()).start().getInputStream())
+            {
+                assertTrue(512 * Long.parseLong(new String(blocks.readAllBytes()).strip()) >= Files.size(file), name);
+            }
+        }
     }
 
     /** The kernel has written the newest changes of some files, and not those of the others. */
