@@ -1,6 +1,7 @@
 package io.gavel.trading.fix;
 
 import io.gavel.format.Directories;
+import io.gavel.gateway.projection.CheckpointHold;
 import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Schema;
@@ -60,6 +61,8 @@ final class SessionStore implements MessageStore, AutoCloseable
         "PRAGMA locking_mode = EXCLUSIVE",
         "PRAGMA journal_mode = WAL",
         "PRAGMA synchronous = FULL",
+        // The log grows while a backup copies the file.
+        "PRAGMA journal_size_limit = " + (32 << 20),
         "BEGIN EXCLUSIVE",
         "COMMIT");
     // A new Mark needs a breaking step, as older builds fail on its name.
@@ -79,6 +82,7 @@ final class SessionStore implements MessageStore, AutoCloseable
     private final Retention kept;
     private final Journals journals;
     private final Path journalPath;
+    private final CheckpointHold hold;
     private final Map<Mark, Long> marks = new EnumMap<>(Mark.class);
     private final Set<Mark> changed = EnumSet.noneOf(Mark.class);
     private StoreTrimmer trimmer;
@@ -147,6 +151,7 @@ final class SessionStore implements MessageStore, AutoCloseable
         this.clock = clock;
         this.kept = kept;
         journalPath = withSuffix(file, JOURNAL_SUFFIX);
+        hold = new CheckpointHold(file);
         final Schema schema = schema(file);
         schema.inspect();
         JournalFile.inspect(journalPath);
@@ -420,6 +425,7 @@ final class SessionStore implements MessageStore, AutoCloseable
         marks.forEach((mark, value) ->
             sql.update("REPLACE INTO " + mark.table() + " (name, value) VALUES (?, ?)", mark.name(), value));
         trimmer.beforeCommit(clock.millis());
+        hold.obey(connection, clock);
         connection.commit();
         unsaved = new Unsaved();
         changed.clear();

@@ -3,6 +3,7 @@ package io.gavel.trading.records;
 import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.Schema;
+import io.gavel.gateway.projection.Sql;
 import io.gavel.process.Threads;
 import org.agrona.CloseHelper;
 
@@ -31,7 +32,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
  */
 public final class GivenIds implements AutoCloseable
 {
-    static final String FILE_NAME = "given-ids.db";
+    public static final String FILE_NAME = "given-ids.db";
 
     private static final System.Logger LOGGER = System.getLogger(GivenIds.class.getName());
     private static final int WAITING_MAX = 4_096;
@@ -184,6 +185,11 @@ public final class GivenIds implements AutoCloseable
             {
                 connection = schema.database().connect();
                 schema.migrate(connection);
+                // No event could bring back an id that a power cut took.
+                connection.setAutoCommit(true);
+                Sql.execute(connection,
+                    schema.database().isShared() ? "SET synchronous_commit = on" : "PRAGMA synchronous = FULL");
+                connection.setAutoCommit(false);
                 statements = new Statements(connection);
             }
             final T result = work.apply(statements);

@@ -1,6 +1,7 @@
 package io.gavel.trading.fix;
 
 import io.gavel.gateway.FrozenStores;
+import io.gavel.gateway.projection.CheckpointHold;
 import io.gavel.trading.fix.SessionStore.Mark;
 import io.netty.buffer.Unpooled;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,6 +96,25 @@ class SessionJournalTest
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + fix + "/stores/BOB/orders-3.db"))
         {
             return connection.createStatement().executeQuery("SELECT 1 FROM marks WHERE name = 'JOURNAL_KEY'").next();
+        }
+    }
+
+    @Test
+    void shouldLeaveItsFileAloneWhileABackupHoldsItsCheckpoints() throws IOException, SQLException
+    {
+        final Path file = settings.directory.resolve("stores/BOB/orders-3.db");
+        try (SessionStore bob = logOn("BOB"))
+        {
+            final long heldBytes = Files.size(file);
+            new CheckpointHold(file).begin();
+            bob.addRequest("x".repeat(5_000_000));
+            bob.commit();
+            assertEquals(heldBytes, Files.size(file));
+
+            new CheckpointHold(file).end();
+            bob.addRequest("x".repeat(300_000));
+            bob.commit();
+            assertTrue(Files.size(file) > 5_000_000);
         }
     }
 

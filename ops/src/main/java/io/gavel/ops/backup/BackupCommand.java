@@ -12,6 +12,7 @@ import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.venue.FolderBackup;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.process.ShutdownHook;
+import io.gavel.threads.Daemons;
 import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
@@ -36,6 +37,8 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -111,8 +114,11 @@ public final class BackupCommand extends ServerCommand
         output.refuseIf(Files.exists(dir) && !Files.isDirectory(dir), "--dir " + dir + " is no directory");
         output.refuseIf(config != null && shard.isGiven(), "--config and --shard both name a cluster: leave one out");
         node = config == null ? null : NodeConfiguration.settings(config, output);
-        final FolderBackup ofFolder = folder == null ? null : new FolderBackup(folder, dir, System::nanoTime);
-        final Closeable closing = () -> CloseHelper.closeAll(sealing, () -> CloseHelper.closeAll(copies.values()));
+        final ExecutorService largeFiles = Executors.newSingleThreadExecutor(Daemons.named("seal-large"));
+        final FolderBackup ofFolder =
+            folder == null ? null : new FolderBackup(folder, dir, System::nanoTime, largeFiles);
+        final Closeable closing =
+            () -> CloseHelper.closeAll(sealing, largeFiles::shutdownNow, () -> CloseHelper.closeAll(copies.values()));
         final ShutdownHook hook = ShutdownHook.add("backup", () -> CloseHelper.close(closing));
         try (hook; closing)
         {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.security.PublicKey;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -42,7 +43,7 @@ class FolderBackupTest
         Files.createDirectories(venue.resolve("data/fix/sessions"));
         Files.writeString(venue.resolve("data/fix/sessions/KEPT.json"), "{}");
         final Path removed = Files.writeString(venue.resolve("data/fix/sessions/REMOVED.json"), "{}");
-        final FolderBackup backup = new FolderBackup(venue, dir.resolve("backup"), () -> 0);
+        final FolderBackup backup = backup(venue, dir.resolve("backup"));
         assertEquals(List.of(), backup.round());
         Files.delete(removed);
         Files.writeString(venue.resolve("secrets/factor.key"), "added later");
@@ -72,7 +73,7 @@ class FolderBackupTest
         final Path inTheWay = Files.createDirectories(dir.resolve("backup/sealed/ledger/ledger.db.sealed"));
         final AtomicLong nowNs = new AtomicLong();
         final FolderBackup backup =
-            new FolderBackup(dir.resolve("venue"), dir.resolve("backup"), nowNs::incrementAndGet);
+            new FolderBackup(dir.resolve("venue"), dir.resolve("backup"), nowNs::incrementAndGet, Runnable::run);
         final List<String> problems = backup.round();
         assertEquals(1, problems.size(), problems::toString);
 
@@ -81,6 +82,30 @@ class FolderBackupTest
         nowNs.addAndGet(1_000);
         assertEquals(List.of(), backup.round());
         assertTrue(Files.isRegularFile(inTheWay));
+    }
+
+    @Test
+    void shouldSealSmallFilesWhileALargeOneIsCopied() throws Exception
+    {
+        ok("init ~/venue --nodes 1 --backup ~/backup");
+        Files.write(Files.createDirectories(dir.resolve("venue/data/console")).resolve("audit.db"), new byte[17 << 20]);
+        write(dir.resolve("venue/data/client-gateway/given-ids.db"), 5);
+        write(dir.resolve("venue/data/client-gateway/records.db"), 6);
+        final List<Runnable> large = new ArrayList<>();
+        final FolderBackup backup = new FolderBackup(dir.resolve("venue"), dir.resolve("backup"), () -> 0, large::add);
+
+        assertTrue(backup.round().toString().contains("audit.db is still being made"));
+        write(dir.resolve("venue/data/console/factors.db"), 7);
+        assertEquals(1, backup.round().size());
+        assertTrue(Files.exists(dir.resolve("backup/sealed/console/factors.db.sealed")));
+
+        assertEquals(1, large.size());
+        large.getFirst().run();
+        assertEquals(List.of(), backup.round());
+        ok("recover --from ~/backup --key ~/venue/backup.key --to ~/new --no-nodes");
+        assertEquals(17 << 20, Files.size(dir.resolve("new/data/console/audit.db")));
+        assertEquals(5, read(dir.resolve("new/data/client-gateway/given-ids.db")));
+        assertFalse(Files.exists(dir.resolve("new/data/client-gateway/records.db")));
     }
 
     @Test
@@ -106,13 +131,13 @@ class FolderBackupTest
         write(old.resolve("data/console/audit.db"), 9);
         assertTrue(new VenueFolder(dir.resolve("venue")).witnessDirectories().contains(dir.resolve("backup/c")));
         assertEquals(List.of(dir.resolve("backup/c")), BackupSetup.backupsOf(new VenueFolder(old)));
-        assertEquals(List.of(), new FolderBackup(old, dir.resolve("backup/c"), () -> 0).round());
+        assertEquals(List.of(), backup(old, dir.resolve("backup/c")).round());
 
         final Members next = Members.parse("a:9000,b:9000,d:9000");
         final Path host = new VenueHosts(dir.resolve("venue"))
             .add("d", next.nodes().get(2), next, Members.parse("a:9000,b:9000,c:9000"));
         assertEquals(List.of(dir.resolve("backup/d")), BackupSetup.backupsOf(new VenueFolder(host)));
-        final FolderBackup inOldPlace = new FolderBackup(host, dir.resolve("backup/c"), () -> 0);
+        final FolderBackup inOldPlace = backup(host, dir.resolve("backup/c"));
         assertTrue(inOldPlace.round().toString().contains("is of another machine"));
 
         final String recover = "recover --from ~/backup/c --key ~/venue/backup.key --to ";
@@ -139,11 +164,16 @@ class FolderBackupTest
         assertTrue(run("init ~/venue --backup ~/second").err().contains("has a backup already"));
         assertTrue(run("recover --from ~/backup --key ~/venue/backup.key --to ~/new").err().contains("no sealed"));
 
-        assertEquals(List.of(), new FolderBackup(dir.resolve("venue"), dir.resolve("backup"), () -> 0).round());
+        assertEquals(List.of(), backup(dir.resolve("venue"), dir.resolve("backup")).round());
         assertTrue(run("init ~/other --backup ~/backup").err().contains("not an empty folder"));
         ok("init ~/other --nodes 1 --backup ~/second");
         assertTrue(run("recover --from ~/backup --key ~/other/backup.key --to ~/new").err().contains("another key"));
         assertFalse(Files.exists(dir.resolve("new")));
+    }
+
+    private static FolderBackup backup(final Path folder, final Path backup) throws IOException
+    {
+        return new FolderBackup(folder, backup, () -> 0, Runnable::run);
     }
 
     private static void write(final Path database, final long value) throws IOException, SQLException

@@ -145,7 +145,7 @@ class LostMachineTest
         {
             await().atMost(PATIENCE).until(() -> !get("views/audit?text=" + text).at("/panels/0/rows").isEmpty());
         }
-        assertEquals(List.of(), new FolderBackup(folder, backup, System::nanoTime).round());
+        assertEquals(List.of(), new FolderBackup(folder, backup, System::nanoTime, Runnable::run).round());
         // The session's numbers move on beyond its copy.
         bob.send("1", "112=late");
         bob.await(message -> "0".equals(FixPeer.type(message)));

@@ -1,5 +1,6 @@
 package io.gavel.ops.seal;
 
+import io.gavel.gateway.projection.CheckpointHold;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.projection.SqliteDatabase;
 
@@ -21,7 +22,10 @@ import java.util.List;
  * <p>SQLite writes a page into the file only after its log has it. So the file, and then the log, are a whole database
  * unless the log has begun anew meanwhile, which changes the log's header. Such a copy is made again.
  *
- * @param allowsReaders false for one that its owner keeps locked. A reader keeps the log from beginning anew.
+ * <p>Checkpoints are held off throughout, by a reader or by a {@link CheckpointHold}. The log can still begin anew
+ * once, if a checkpoint has just ended. So all attempts share one hold, and the second succeeds.
+ *
+ * @param allowsReaders false for one that its owner keeps locked.
  */
 public record LiveDatabase(Path file, boolean allowsReaders)
 {
@@ -37,25 +41,34 @@ public record LiveDatabase(Path file, boolean allowsReaders)
     /** As {@link SealedFile#write}, for the directory that it lies below. */
     public void seal(final Path sealed, final PublicKey owner, final Path dir) throws IOException
     {
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++)
+        final CheckpointHold hold = new CheckpointHold(file);
+        try (Connection reader = allowsReaders && Files.exists(log()) ?
+            new SqliteDatabase(file).connectToInspect() : null)
         {
-            try (Connection reader = allowsReaders && Files.exists(log()) ?
-                new SqliteDatabase(file).connectToInspect() : null)
+            if (reader != null)
             {
-                if (reader != null)
-                {
-                    Sql.execute(reader, "PRAGMA busy_timeout = 10000", "BEGIN");
-                    Sql.numbers(reader, "SELECT COUNT(*) FROM sqlite_schema");
-                }
+                Sql.execute(reader, "PRAGMA busy_timeout = 10000", "BEGIN");
+                Sql.numbers(reader, "SELECT COUNT(*) FROM sqlite_schema");
+            }
+            else if (!allowsReaders)
+            {
+                hold.begin();
+            }
+            for (int attempt = 0; attempt < ATTEMPTS; attempt++)
+            {
                 if (trySeal(sealed, owner, dir))
                 {
                     return;
                 }
             }
-            catch (final SQLException e)
-            {
-                throw new IOException(file + " can't be read: " + e.getMessage(), e);
-            }
+        }
+        catch (final SQLException e)
+        {
+            throw new IOException(file + " can't be read: " + e.getMessage(), e);
+        }
+        finally
+        {
+            hold.end();
         }
         throw new IOException(file + " has changed too fast during " + ATTEMPTS + " copies");
     }

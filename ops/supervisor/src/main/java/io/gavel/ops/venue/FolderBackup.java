@@ -18,17 +18,18 @@ import java.nio.file.StandardCopyOption;
 import java.security.PublicKey;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
  * Keeps sealed copies of a machine's configuration and {@link FolderStore}s in a backup's directory. Each copy is
- * replaced in one step. For one thread.
+ * replaced in one step. One thread calls it.
  */
 public final class FolderBackup
 {
@@ -44,12 +45,15 @@ public final class FolderBackup
 
     // A large ledger must not keep the disks busy.
     private static final int PAUSE_PER_COPY_TIME = 20;
+    private static final long LARGE_BYTES = 16 << 20;
 
     private final VenueFolder folder;
     private final Path sealed;
     private final PublicKey key;
     private final LongSupplier nanoClock;
-    private final Map<Path, Copy> copies = new HashMap<>();
+    private final Executor largeFiles;
+    private final Map<Path, Copy> copies = new ConcurrentHashMap<>();
+    private final Set<Path> underWay = ConcurrentHashMap.newKeySet();
 
     /**
      * The times and sizes of the files when they were copied, and when they may be copied again.
@@ -70,9 +74,15 @@ public final class FolderBackup
         void run() throws IOException;
     }
 
-    /** Fails unless {@code init --backup} has prepared the folder. */
-    public FolderBackup(final Path folder, final Path backup, final LongSupplier nanoClock) throws IOException
+    /**
+     * Fails unless {@code init --backup} has prepared the folder.
+     *
+     * @param largeFiles copies those above 16 MiB, so that no small one waits behind them.
+     */
+    public FolderBackup(final Path folder, final Path backup, final LongSupplier nanoClock, final Executor largeFiles)
+        throws IOException
     {
+        this.largeFiles = largeFiles;
         this.folder = new VenueFolder(folder.toAbsolutePath().normalize());
         this.nanoClock = nanoClock;
         sealed = backup.resolve(DIRECTORY);
@@ -191,29 +201,51 @@ public final class FolderBackup
 
     private void copy(final Path target, final List<Path> sources, final Sealing sealing) throws IOException
     {
-        final long startNs = nanoClock.getAsLong();
-        final String stamp = sources.stream().map(Path::toFile)
-            .map(file -> file + " " + file.lastModified() + " " + file.length()).toList().toString();
+        if (isDue(copies.get(target), sources) && underWay.add(target))
+        {
+            final boolean isLarge = sources.stream().mapToLong(file -> file.toFile().length()).sum() > LARGE_BYTES;
+            final Executor thread = isLarge ? largeFiles : Runnable::run;
+            thread.execute(() -> copyNow(target, sources, sealing));
+        }
         final Copy last = copies.get(target);
-        final boolean isPaused = last != null && startNs - last.dueNs < 0;
-        if (isPaused && last.failure != null)
+        if (last != null && last.failure != null)
         {
             throw last.failure;
         }
-        if (isPaused || last != null && last.failure == null && last.stamp.equals(stamp))
+        if (underWay.contains(target) && !Files.exists(target))
         {
-            return;
+            throw new IOException("the first copy of " + sources.getFirst() + " is still being made");
         }
+    }
 
+    private boolean isDue(final Copy last, final List<Path> sources)
+    {
+        return last == null ||
+            nanoClock.getAsLong() - last.dueNs >= 0 && (last.failure != null || !last.stamp.equals(stamp(sources)));
+    }
+
+    private static String stamp(final List<Path> sources)
+    {
+        return sources.stream().map(Path::toFile)
+            .map(file -> file + " " + file.lastModified() + " " + file.length()).toList().toString();
+    }
+
+    private void copyNow(final Path target, final List<Path> sources, final Sealing sealing)
+    {
+        final long startNs = nanoClock.getAsLong();
+        final String stamp = stamp(sources);
         try
         {
             replace(target, sealing);
             copies.put(target, new Copy(stamp, dueNs(startNs), null));
         }
-        catch (final IOException e)
+        catch (final IOException | RuntimeException e)
         {
-            copies.put(target, new Copy(stamp, dueNs(startNs), e));
-            throw e;
+            copies.put(target, new Copy(stamp, dueNs(startNs), new IOException(Errors.describe(e), e)));
+        }
+        finally
+        {
+            underWay.remove(target);
         }
     }
 

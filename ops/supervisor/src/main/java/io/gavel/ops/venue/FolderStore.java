@@ -2,6 +2,7 @@ package io.gavel.ops.venue;
 
 import io.gavel.format.Directories;
 import io.gavel.reporter.ledger.Ledger;
+import io.gavel.trading.records.GivenIds;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,8 @@ record FolderStore(Kind kind, String name, Path directory)
         CONSOLE(FolderProcess.CONSOLE, "--data", "console", "[^/]+\\.(db|json)"),
         /** A store's journal has only its last second, and is left out. */
         FIX(FolderProcess.CLIENT_GATEWAY, "--fix-dir", "fix", "sessions/[^/]+(?<!\\.tmp)|stores/[^/]+/[^/]+\\.db"),
+        /** The ids that clients gave their orders, and that no event has. */
+        GIVEN_IDS(FolderProcess.CLIENT_GATEWAY, "--data", "given-ids", GivenIds.FILE_NAME),
         LEDGER(FolderProcess.REPORTER, "--data", "ledger", Ledger.FILE_NAME);
 
         private final String command;

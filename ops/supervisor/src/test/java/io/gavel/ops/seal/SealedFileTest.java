@@ -1,5 +1,6 @@
 package io.gavel.ops.seal;
 
+import io.gavel.gateway.projection.CheckpointHold;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.ops.cli.CommandFailure;
@@ -7,7 +8,11 @@ import io.gavel.ops.cli.Secrets;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,16 +21,22 @@ import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.sql.Connection;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Tag("slow")
@@ -101,6 +112,69 @@ class SealedFileTest
 
         assertThrows(CommandFailure.class, () -> SealedFile.open(dir.resolve("sealed"), privateKey, inner));
         assertFalse(Files.exists(outside));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldCopyNoMoreThanAFileHadWhenItWasOpened() throws IOException
+    {
+        // Its size is 0, and it never ends.
+        final Path growing = Files.createSymbolicLink(dir.resolve("growing"), Path.of("/dev/zero"));
+
+        assertTimeoutPreemptively(
+            Duration.ofSeconds(10), () -> SealedFile.write(dir.resolve("sealed"), publicKey, dir, List.of(growing)));
+
+        SealedFile.open(dir.resolve("sealed"), privateKey, dir.resolve("out"));
+        assertEquals(0, Files.size(dir.resolve("out/growing")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = { true, false })
+    void shouldSealADatabaseWhoseEveryCommitEndsInACheckpoint(final boolean allowsReaders) throws Exception
+    {
+        final Path file = dir.resolve("busy.db");
+        final AtomicBoolean isSealed = new AtomicBoolean();
+        final Semaphore commits = new Semaphore(0);
+        try (Connection writer = new SqliteDatabase(file).connect())
+        {
+            Sql.execute(writer, "PRAGMA wal_autocheckpoint = 1", "CREATE TABLE rows (amount, filler)",
+                "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 5000) " +
+                "INSERT INTO rows SELECT 0, zeroblob(3000) FROM n");
+            writer.commit();
+            final CheckpointHold hold = new CheckpointHold(file);
+            final FutureTask<Void> transfers = new FutureTask<>(() ->
+            {
+                while (!isSealed.get())
+                {
+                    Sql.update(writer, "UPDATE rows SET amount = amount + 1 WHERE rowid = ?", 1 + random.nextInt(5000));
+                    Sql.update(writer, "UPDATE rows SET amount = amount - 1 WHERE rowid = ?", 1 + random.nextInt(5000));
+                    hold.obey(writer, Clock.systemUTC());
+                    writer.commit();
+                    commits.release();
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+                }
+                return null;
+            });
+            Thread.ofPlatform().daemon().start(transfers);
+            commits.acquire(2);
+            try
+            {
+                new LiveDatabase(file, allowsReaders).seal(dir.resolve("sealed"), publicKey, dir);
+            }
+            finally
+            {
+                isSealed.set(true);
+                transfers.get();
+            }
+        }
+
+        assertFalse(Files.exists(dir.resolve("busy.db-hold")));
+        SealedFile.open(dir.resolve("sealed"), privateKey, dir.resolve("copy"));
+        try (Connection copy = new SqliteDatabase(dir.resolve("copy/busy.db")).connect())
+        {
+            assertEquals(List.of(5000L, 0L),
+                Sql.numbers(copy, "SELECT COUNT(*) FROM rows UNION ALL SELECT SUM(amount) FROM rows"));
+        }
     }
 
     @Test
