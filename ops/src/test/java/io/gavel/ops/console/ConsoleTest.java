@@ -284,8 +284,9 @@ class ConsoleTest
             final Visitor stranger = new Visitor(console);
             assertEquals(503, stranger.tryLogOn("rita", "wrong").statusCode());
             assertEquals(503, stranger.tryLogOn("olga", PASSWORD).statusCode());
-            assertEquals(503, stranger.logOn(VenueFile.OPERATOR).act("halt", AAPL, "try", "").statusCode());
+            assertEquals(503, stranger.tryLogOn(VenueFile.OPERATOR, PASSWORD).statusCode());
             final Visitor known = stranger.logOn("rita");
+            assertEquals(503, known.act("halt", AAPL, "try", "").statusCode());
             await().atMost(Duration.ofSeconds(30))
                 .until(() -> "BAD".equals(json(known.get("/api/views/overview")).at("/banners/0/tone").asString()));
             assertEquals(403, known.act("bust", Map.of(), "try", "").statusCode());
@@ -316,6 +317,28 @@ class ConsoleTest
         try (Console console = new Console(away))
         {
             assertEquals(503, new Visitor(console).tryLogOn("otto", PASSWORD).statusCode());
+        }
+    }
+
+    @Test
+    void shouldTakeNoPasswordWhileNoNodeCanTellWhetherItWasChanged() throws IOException
+    {
+        try (Console console = new Console(rig.settings(10)))
+        {
+            new Visitor(console).logOn("rita");
+        }
+        final Console.Settings away = rig.settings(10);
+        away.logons = () -> new GavelClient.Context().members(away.venue.members());
+        away.logonTimeout = Duration.ofMillis(200);
+        away.events = credentials ->
+        {
+            throw new IllegalStateException("no node runs");
+        };
+
+        try (Console console = new Console(away))
+        {
+            final String answer = new Visitor(console).tryLogOn("rita", PASSWORD).body();
+            assertTrue(answer.contains("no node answers"), answer);
         }
     }
 

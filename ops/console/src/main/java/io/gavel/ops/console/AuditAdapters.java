@@ -1,7 +1,6 @@
 package io.gavel.ops.console;
 
 import io.gavel.ops.watch.Sample;
-import io.gavel.process.Threads;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,16 +52,22 @@ final class AuditAdapters
         return behind;
     }
 
-    /** Reads the newest changes of access. If no node tells them, staff must still get in to start the nodes. */
-    void readAccess()
+    /** Reads the newest changes of access, and gives whether a node has told them all. */
+    boolean readAccess()
     {
         try
         {
-            Threads.await(() -> adapters.get(0).catchUp(LOGON_PATIENCE));
+            return adapters.get(0).catchUp(LOGON_PATIENCE);
+        }
+        catch (final InterruptedException e)
+        {
+            Thread.currentThread().interrupt();
+            return false;
         }
         catch (final RuntimeException e)
         {
             LOGGER.log(System.Logger.Level.WARNING, "console: cannot read the newest changes of access: " + e);
+            return false;
         }
     }
 

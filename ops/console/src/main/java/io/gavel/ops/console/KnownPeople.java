@@ -20,8 +20,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Who may log on while the venue can't say: those whom it let in lately, and the operator of the venue's file. A file
- * that only its owner can read has a salted hash of each password. For any thread.
+ * Who may log on while the venue can't say: those whom it let in lately. The operator of the venue's file is known too,
+ * so that strangers can't crowd him out. A file that only its owner can read has a salted hash of each password. For
+ * any thread.
  */
 final class KnownPeople
 {
@@ -65,7 +66,7 @@ final class KnownPeople
         }
         final String password = venue.passwords().get(VenueFile.OPERATOR);
         hasOperatorOnFile = password != null;
-        if (hasOperatorOnFile && roleOf(VenueFile.OPERATOR, password) == null)
+        if (hasOperatorOnFile && !people.containsKey(VenueFile.OPERATOR))
         {
             people.put(VenueFile.OPERATOR, Known.of(password, Role.OPERATOR, null, clock.millis()));
         }
@@ -80,6 +81,12 @@ final class KnownPeople
         final boolean isCurrent =
             hasOperatorOnFile && VenueFile.OPERATOR.equals(name) || clock.millis() - known.timeMs < KEPT_MS;
         return MessageDigest.isEqual(key, kept.storedKey()) && isCurrent ? known.role : null;
+    }
+
+    /** Whether the venue has taken his password. That of the venue's file may have been changed long ago. */
+    boolean wasLetIn(final String name)
+    {
+        return people.getOrDefault(name, NOBODY).address != null;
     }
 
     boolean cameLastFrom(final String name, final String address)

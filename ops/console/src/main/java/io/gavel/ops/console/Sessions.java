@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 
 /** Logs people on, slows guessing down, and ends sessions when their time is up. For any thread. */
 final class Sessions implements AutoCloseable
@@ -30,7 +31,7 @@ final class Sessions implements AutoCloseable
     private final ClientLimits tries = new ClientLimits(new HttpSettings.Limits(0, 1, 1, 0, 0));
     // Asking the venue takes a media driver, and seconds where the password is wrong.
     private final Semaphore strangers = new Semaphore(2);
-    private volatile Runnable accessReader = () -> {};
+    private volatile BooleanSupplier accessReader = () -> false;
 
     /** A browser that is logged on. Its id is in a cookie, its token in a header of each POST. */
     record Session(String id, String token, Person person, Proof proof, Instant begun, AtomicReference<Instant> used)
@@ -146,20 +147,30 @@ final class Sessions implements AutoCloseable
             "password is wrong. If you have a second factor, use the console where you added it: this one checks none");
     }
 
-    /** The reader passes the newest changes of access to {@link #onAccessChanged}. */
-    void readAccessBy(final Runnable reader)
+    /** The reader passes the newest changes of access to {@link #onAccessChanged}, and says whether it could. */
+    void readAccessBy(final BooleanSupplier reader)
     {
         accessReader = reader;
     }
 
-    /** As {@link KnownPeople#roleOf}, but null too if a node that still runs has recorded a change of his access. */
+    /** Learns the newest changes of access from a node that still runs. Throws where none tells them. */
+    void requireNewestAccess()
+    {
+        if (!accessReader.getAsBoolean())
+        {
+            throw new ApiException(503, "VENUE_AWAY", "no node answers, so the console can't tell whose access has " +
+                "changed: start a node on its machine. ./gavel status needs no logon");
+        }
+    }
+
+    /** As {@link KnownPeople#roleOf}, after {@link #requireNewestAccess()}. */
     Role roleWhileAway(final String name, final String password)
     {
-        if (known.roleOf(name, password) == null)
+        if (known.roleOf(name, password) == null || !known.wasLetIn(name))
         {
             return null;
         }
-        accessReader.run();
+        requireNewestAccess();
         return known.roleOf(name, password);
     }
 

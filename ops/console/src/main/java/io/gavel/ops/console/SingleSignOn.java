@@ -61,7 +61,12 @@ final class SingleSignOn
         }
         catch (final ApiException e)
         {
-            if (e.httpStatus() != 503 || sessions.known().nameFrom(origin(identity)).isEmpty())
+            if (e.httpStatus() != 503)
+            {
+                throw e;
+            }
+            sessions.requireNewestAccess();
+            if (sessions.known().nameFrom(origin(identity)).isEmpty())
             {
                 throw e;
             }
