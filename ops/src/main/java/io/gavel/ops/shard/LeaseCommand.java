@@ -24,7 +24,7 @@ import java.time.Duration;
 final class LeaseCommand extends OperatorCommand
 {
     @Parameters(index = "0", paramLabel = "DURATION|off", converter = DurationOrOff.class,
-        description = "From 5s to 1h. A venue begins with off.")
+        description = "From 5s to 1h. A venue begins with 30s.")
     private Duration duration;
 
     static final class DurationOrOff implements ITypeConverter<Duration>

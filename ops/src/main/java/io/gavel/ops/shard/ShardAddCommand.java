@@ -5,9 +5,11 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.LogonRefusedException;
 import io.gavel.engine.Behaviour;
+import io.gavel.engine.Lease;
 import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.action.SmallLimits;
 import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.FillLogons;
@@ -22,6 +24,7 @@ import io.gavel.ops.watch.Verdict;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Feature;
 import io.gavel.venue.Members;
+import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.ShardMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,9 +33,11 @@ import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Makes an empty cluster a shard, and fills it with the venue's reference data. */
 @Command(name = "add",
@@ -60,6 +65,10 @@ final class ShardAddCommand extends SetupCommand
         "Two-person control requires it.")
     private Path fillPasswordFile;
 
+    @Option(names = "--lease", paramLabel = "DURATION|off", converter = LeaseCommand.DurationOrOff.class,
+        description = "With shard 1, the venue gets this lease: see ./gavel shard lease (default: 30s).")
+    private Duration lease = ShardMap.DEFAULT_LEASE;
+
     @Mixin
     private Timeout timeout;
 
@@ -75,6 +84,7 @@ final class ShardAddCommand extends SetupCommand
         output.refuseIf(isCancel == (members != null), "give either MEMBERS or --cancel");
         output.refuseIf(isCancel && fillPasswordFile != null, "--fill-password-file has no use with --cancel");
         output.checkRange("--slot-ranges", slotRanges, 1, ShardMap.SHARDS_MAX - 1);
+        output.refuseIf(!Lease.isValid(TimeUnit.NANOSECONDS.convert(lease)), "--lease: expected 5s to 1h, or off");
         if (!isCancel)
         {
             members = output.checked("MEMBERS", () -> Members.parse(members)).toString();
@@ -250,6 +260,13 @@ final class ShardAddCommand extends SetupCommand
         {
             output.progress("filling shard " + id + " with the venue's reference data");
             ShardCalls.carry(client, output, timeout.duration);
+        }
+        // Only now, as a shard that can't be filled must not stop the venue.
+        if (isNew && id == 1 && !lease.isZero() && Behaviours.has(client, SchemaVersion.LEASES))
+        {
+            AdminReports.accepted(operator.shards().setLease(lease));
+            output.progress("a shard stops trading after " + lease.toSeconds() + " s without word from every other " +
+                "one, which ./gavel courier brings: see ./gavel shard lease");
         }
         ShardCommand.note(venue, output, id, members);
         output.print(Output.object().put("shardId", id).put("members", members), "shard " + id + " is at " + members +

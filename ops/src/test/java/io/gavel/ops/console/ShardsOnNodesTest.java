@@ -43,7 +43,8 @@ class ShardsOnNodesTest
         first = new JvmVenue(1);
         second = new JvmVenue(1);
         final Path password = Files.writeString(directory.resolve("password"), "a-long-password");
-        Stream.of("asset add USD --decimals 2", "asset add AAPL", "shard add " + second.members(), "shard move AAPL 1")
+        Stream.of("asset add USD --decimals 2", "asset add AAPL", "shard add --lease off " + second.members(),
+            "shard move AAPL 1")
             .forEach(this::gavel);
         first.serve("courier");
         Stream.of("instrument add AAPL --tick 0.01", "participant add bob --new-password-file " + password,

@@ -56,7 +56,8 @@ class ShardFaultsTest
         Stream.of("asset add USD --decimals 2", "asset add AAPL", "asset add MSFT", "instrument add MSFT --tick 0.01")
             .forEach((line) -> expect(0, line, ""));
         positionWithoutShards = first.cluster().statusLong(0, "commitPosition");
-        Stream.of("shard add " + second.members(), "instrument add AAPL --tick 0.01", "shard move AAPL 1 --now")
+        Stream.of("shard add --lease off " + second.members(), "instrument add AAPL --tick 0.01",
+            "shard move AAPL 1 --now")
             .forEach((line) -> expect(0, line, ""));
     }
 

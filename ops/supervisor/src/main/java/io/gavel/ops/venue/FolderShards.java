@@ -6,6 +6,7 @@ import io.gavel.client.GavelOperator;
 import io.gavel.engine.Behaviour;
 import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.FillLogons;
@@ -15,6 +16,7 @@ import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;
 import io.gavel.venue.Feature;
 import io.gavel.venue.Members;
+import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.ShardMap;
 import org.agrona.CloseHelper;
 
@@ -41,10 +43,21 @@ final class FolderShards implements AutoCloseable
     private final Consumer<String> progress;
     private final Duration leaderTimeout;
     private final Duration fillTimeout;
+    private final Duration lease;
 
-    /** Has no shard until one is put into {@link #venues()}. */
+    /**
+     * Has no shard until one is put into {@link #venues()}. It sets no lease, as drills and the demo stop shards and
+     * couriers at will.
+     */
     FolderShards(final Duration leaderTimeout, final Duration fillTimeout, final Consumer<String> progress)
     {
+        this(leaderTimeout, fillTimeout, Duration.ZERO, progress);
+    }
+
+    private FolderShards(final Duration leaderTimeout, final Duration fillTimeout, final Duration lease,
+        final Consumer<String> progress)
+    {
+        this.lease = lease;
         this.leaderTimeout = leaderTimeout;
         this.fillTimeout = fillTimeout;
         this.progress = progress;
@@ -58,7 +71,7 @@ final class FolderShards implements AutoCloseable
     FolderShards(final VenueFolder machine, final Duration leaderTimeout, final Consumer<String> progress)
         throws IOException
     {
-        this(leaderTimeout, FILL_TIMEOUT, progress);
+        this(leaderTimeout, FILL_TIMEOUT, ShardMap.DEFAULT_LEASE, progress);
         final Path nodeOfMachine = machine.exists() ? machine.nodeFiles().stream().findFirst().orElse(null) : null;
         // The machine's own part has given the advice.
         final Path notifier = FolderNotifier.usable(machine, advice -> {});
@@ -140,6 +153,11 @@ final class FolderShards implements AutoCloseable
                 else
                 {
                     join(client, courier, shard.getKey());
+                }
+                // Only now, as a shard that can't be filled must not stop the venue.
+                if (shard.getKey() == 1 && !lease.isZero() && Behaviours.has(client, SchemaVersion.LEASES))
+                {
+                    AdminReports.accepted(client.operator().because("shards begin").shards().setLease(lease));
                 }
                 Files.delete(password);
                 Files.deleteIfExists(shard.getValue().folder().fillPassword());
