@@ -31,6 +31,7 @@ import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.StartCheck;
 import io.gavel.cluster.storage.StorageException;
+import io.gavel.cluster.upgrade.Readiness;
 import io.gavel.cluster.warmup.WarmUp;
 import io.gavel.engine.Behaviour;
 import io.gavel.monitoring.MonitorServer;
@@ -77,6 +78,7 @@ public final class GavelNode implements AutoCloseable
     private Retention retention;
     private SnapshotTaker snapshots;
     private MonitorServer statusServer;
+    private NodeUpgrade upgrade;
     private boolean closed;
 
     private GavelNode(
@@ -157,12 +159,7 @@ public final class GavelNode implements AutoCloseable
         recovery.removeTraces();
         powerCuts = new PowerCutRecovery(context, errors);
         powerCuts.repair();
-        final CredentialDirectory credentials =
-            new CredentialDirectory(context.operatorVerifier(), context.nodeKeys(), context.followerKeys());
-        if (null != context.fillVerifier())
-        {
-            credentials.awaitFilling(context.fillVerifier());
-        }
+        final CredentialDirectory credentials = credentials();
         final Supplier<VenueState> emptyStates =
             () -> new VenueState(credentials, figures, build.behaviourVersionMax());
         final VenueState state = emptyStates.get();
@@ -194,6 +191,7 @@ public final class GavelNode implements AutoCloseable
         status = new NodeStatus(context, directory, build, driver, figures, sessions, strictness, errors);
         status.retention(retention);
         status.machine(machine);
+        upgrade = new NodeUpgrade(context, build.behaviourVersionMax(), figures, strictness, credentials, errors);
         status.network(host, contexts::stalledHosts);
         status.logInDoubt(powerCuts::isInDoubt);
         retention.timeSnapshotsBy(contexts.logClock()::timeMs);
@@ -212,6 +210,17 @@ public final class GavelNode implements AutoCloseable
         container = ClusteredServiceContainer.launch(
             missedLog.install(logJoin.install(contexts.service(serviceClient, service, service::afterWork))));
         MarkFiles.reserveSpace(directory);
+    }
+
+    private CredentialDirectory credentials()
+    {
+        final CredentialDirectory credentials =
+            new CredentialDirectory(context.operatorVerifier(), context.nodeKeys(), context.followerKeys());
+        if (null != context.fillVerifier())
+        {
+            credentials.awaitFilling(context.fillVerifier());
+        }
+        return credentials;
     }
 
     private void addRules(final ConsensusModule.Context module, final NodeHost host)
@@ -351,6 +360,17 @@ public final class GavelNode implements AutoCloseable
     {
         return !isTerminated() && ClusterControl.ToggleState.SNAPSHOT.toggle(DriverCounters.of(
             driver.mediaDriver().context(), driver.consensusModule().context().controlToggleCounter()));
+    }
+
+    Readiness readiness()
+    {
+        return upgrade.readiness();
+    }
+
+    /** May take seconds. */
+    void pollUpgrade(final Seat seat)
+    {
+        upgrade.poll(seat, isLeader(), driverDirectory.path().toString());
     }
 
     /** The code that it runs. */

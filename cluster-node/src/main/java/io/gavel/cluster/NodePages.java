@@ -79,7 +79,7 @@ final class NodePages implements Monitored
             "\nstartedWith=" + runner.startedWith() + "\n" + ClockMark.PAGE_KEY + "=" + runner.venueTimeNs() +
             "\n" + KnownMembers.RECORDED_EVENTS + "=" + runner.eventRecordedPosition() +
             "\nterm=" + runner.termAtStop() + "\nproblem=" + line(figures.problem()) + "\nticket=" + given +
-            "\nfailure=" + line(failure) + "\n");
+            "\nfailure=" + line(failure) + "\n" + runner.readiness().text());
     }
 
     private static String line(final String text)

@@ -6,6 +6,7 @@ import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.config.Seat;
 import io.gavel.cluster.storage.LogEnd;
 import io.gavel.cluster.storage.NodeFiles;
+import io.gavel.cluster.upgrade.Readiness;
 import io.gavel.format.UncheckedIo;
 import io.gavel.monitoring.MonitorServer;
 import io.gavel.process.Threads;
@@ -32,13 +33,14 @@ import java.util.function.Function;
 final class NodeRunner implements NodeHost
 {
     private static final long WATCH_MS = 500;
+    private static final long UPGRADE_WATCH_MS = 1_000;
 
     private final NodeContext context;
     private final BiFunction<NodeContext, NodeHost, GavelNode> launcher;
     private final PrintStream out;
     private final NodePages pages;
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
-    private final ScheduledExecutorService watcher = Executors.newScheduledThreadPool(1, Threads.daemons("seat-watch"));
+    private final ScheduledExecutorService watcher = Executors.newScheduledThreadPool(2, Threads.daemons("seat-watch"));
     private final RegionWatch regions = new RegionWatch();
     private volatile Seat seat;
     private volatile NodeState state = NodeState.WAITING;
@@ -84,6 +86,7 @@ final class NodeRunner implements NodeHost
         {
             begin();
             watcher.scheduleWithFixedDelay(this::watch, WATCH_MS, WATCH_MS, TimeUnit.MILLISECONDS);
+            watcher.scheduleWithFixedDelay(this::watchUpgrade, 0, UPGRADE_WATCH_MS, TimeUnit.MILLISECONDS);
             while (!isOver)
             {
                 tasks.take().run();
@@ -231,6 +234,31 @@ final class NodeRunner implements NodeHost
                 tasks.add(() -> onFindings(asked, found));
             }
         }
+    }
+
+    private void watchUpgrade()
+    {
+        final GavelNode running = node;
+        try
+        {
+            if (null != running)
+            {
+                running.pollUpgrade(seat);
+            }
+        }
+        catch (final RuntimeException e)
+        {
+            // The executor would drop this task without a word. The venue trades on, so the node does not end.
+            out.println("node " + context.node().nodeId() + " cannot look after the upgrade: " + e);
+        }
+    }
+
+    /** A node that only copies the venue has no say in the time. */
+    Readiness readiness()
+    {
+        final GavelNode running = node;
+        return null != running ? running.readiness() :
+            new Readiness(0, NodeBuild.newestBehaviour(), "", NodeState.STANDBY == state);
     }
 
     private void onFindings(final Seat asked, final RegionWatch.Findings found)

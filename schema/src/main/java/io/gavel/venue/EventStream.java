@@ -34,6 +34,9 @@ public final class EventStream
     /** Events with a template id below this one are public. */
     public static final int PRIVATE_TEMPLATE_ID_MIN = 50;
 
+    /** What a reader calls itself at a node's archive. A node activates no rules while it serves another release. */
+    public static final String READER_NAME = "gavel-reader(" + SchemaVersion.NEWEST.number() + ")";
+
     private EventStream()
     {
     }

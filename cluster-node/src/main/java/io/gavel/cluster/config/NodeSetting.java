@@ -69,6 +69,9 @@ public enum NodeSetting
     /** How long a majority waits for absent nodes after a power cut, before it gives up what only those may have. */
     POWER_CUT_WAIT("gavel.power.cut.wait", "a duration such as 60s", "60s", "60s"),
 
+    /** How long all nodes and servers must have run a new release before its rules are activated; up to 30d. */
+    ACTIVATION_WAIT("gavel.activation.wait", "a duration such as 30s or 24h", "30s", "30s"),
+
     /** A client session that is silent for so long is closed. */
     SESSION_TIMEOUT("gavel.session.timeout", "a duration such as 10s", "10s", "10s"),
 

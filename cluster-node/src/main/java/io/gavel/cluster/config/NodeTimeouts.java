@@ -10,6 +10,7 @@ package io.gavel.cluster.config;
  * @param eventRefillNs             for a peer that can fill a hole in the event stream.
  * @param warmUpNs                  for the warm-up, at most; 0 where there is to be none.
  * @param powerCutWaitNs            for absent members, where a power cut may have taken entries from the others.
+ * @param activationWaitNs          before the rules of a new release are activated.
  */
 public record NodeTimeouts(
     long leaderHeartbeatNs,
@@ -19,11 +20,13 @@ public record NodeTimeouts(
     long sessionNs,
     long eventRefillNs,
     long warmUpNs,
-    long powerCutWaitNs)
+    long powerCutWaitNs,
+    long activationWaitNs)
 {
     private static final long MIN_NS = 10_000_000L;
     private static final long MAX_NS = 3_600_000_000_000L;
     private static final long WARM_UP_MAX_NS = 60_000_000_000L;
+    private static final long ACTIVATION_WAIT_MAX_NS = 30 * 24 * MAX_NS;
 
     static NodeTimeouts conclude(final NodeContext context)
     {
@@ -35,7 +38,8 @@ public record NodeTimeouts(
             duration(context, NodeSetting.SESSION_TIMEOUT),
             duration(context, NodeSetting.EVENT_REFILL_TIMEOUT),
             context.text(NodeSetting.WARM_UP).durationNs(0, WARM_UP_MAX_NS),
-            duration(context, NodeSetting.POWER_CUT_WAIT));
+            duration(context, NodeSetting.POWER_CUT_WAIT),
+            context.text(NodeSetting.ACTIVATION_WAIT).durationNs(0, ACTIVATION_WAIT_MAX_NS));
         if (timeouts.leaderHeartbeatIntervalNs > timeouts.leaderHeartbeatNs / 2)
         {
             throw new ConfigurationException(context.both(NodeSetting.LEADER_HEARTBEAT_INTERVAL,

@@ -48,7 +48,7 @@ final class SettingText
 
     long durationNs(final long minNs, final long maxNs)
     {
-        final long ns = Units.time(text, TimeUnit.NANOSECONDS, DIGITS_MAX, "ns", "us", "ms", "s", "m");
+        final long ns = Units.time(text, TimeUnit.NANOSECONDS, DIGITS_MAX, "ns", "us", "ms", "s", "m", "h", "d");
         if (Units.MALFORMED == ns || Long.MAX_VALUE == ns)
         {
             throw new ConfigurationException(wrong(Units.MALFORMED == ns ? "is no duration" : "is too long"));

@@ -8,6 +8,7 @@ import io.gavel.cluster.logon.ArchiveCaller.Kind;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.schema.Role;
 import io.gavel.venue.ArchiveCredentials;
+import io.gavel.venue.EventStream;
 import io.gavel.venue.ScramSha256;
 
 import java.nio.charset.StandardCharsets;
@@ -45,6 +46,7 @@ final class ArchiveAuthenticator implements Authenticator
     private final CredentialDirectory directory;
     private final Strictness strictness;
     private Image connecting;
+    private String connectingInfo = "";
     private long tendedMs;
 
     ArchiveAuthenticator(final CredentialDirectory directory, final Strictness strictness)
@@ -61,10 +63,11 @@ final class ArchiveAuthenticator implements Authenticator
         return CommonContext.IPC_CHANNEL.equals(image.sourceIdentity());
     }
 
-    /** Names the stream of the connect request that comes next. Returns false where there is no room for it. */
-    boolean expect(final Image image)
+    /** Names the stream and the sender of the next connect request. Returns false where there is no room for it. */
+    boolean expect(final Image image, final String clientInfo)
     {
         connecting = image;
+        connectingInfo = clientInfo;
         // Counted for the node's own parts too, so that a peer in an election does not wait for this code to be linked.
         final long strangers = callers.values().stream().filter((caller) -> Kind.STRANGER == caller.kind).count();
         return isLocal(image) || callers.size() < CALLERS_MAX && strangers < STRANGERS_MAX;
@@ -110,9 +113,10 @@ final class ArchiveAuthenticator implements Authenticator
     void tend(final Set<Long> replayingSessionIds, final long nowMs)
     {
         tendedMs = nowMs;
+        // First, as a console reads its events in less time than lies between two calls.
+        callers.values().forEach(this::noteIfOld);
         callers.entrySet().removeIf(
             (entry) -> isGone(entry.getValue(), nowMs) && !replayingSessionIds.contains(entry.getKey()));
-        callers.values().forEach(this::noteIfOld);
     }
 
     private static boolean isGone(final ArchiveCaller caller, final long nowMs)
@@ -127,6 +131,11 @@ final class ArchiveAuthenticator implements Authenticator
         {
             strictness.onOldCaller((caller.first.isEmpty() ? "archive caller" : "node with another verifier") +
                 " at " + host(caller));
+            strictness.onOlderServer("a server or node without the venue's key at " + host(caller));
+        }
+        else if (caller.isFeed && !caller.isOfThisRelease)
+        {
+            strictness.onOlderServer("a reader of events of another release at " + host(caller));
         }
     }
 
@@ -138,8 +147,10 @@ final class ArchiveAuthenticator implements Authenticator
     @Override
     public void onConnectRequest(final long sessionId, final byte[] credentials, final long nowMs)
     {
-        callers.put(sessionId, new ArchiveCaller(connecting,
-            new String(credentials, 0, Math.min(FIRST_BYTES_MAX, credentials.length), StandardCharsets.UTF_8), nowMs));
+        final ArchiveCaller caller = new ArchiveCaller(connecting,
+            new String(credentials, 0, Math.min(FIRST_BYTES_MAX, credentials.length), StandardCharsets.UTF_8), nowMs);
+        caller.isOfThisRelease = connectingInfo.contains(EventStream.READER_NAME);
+        callers.put(sessionId, caller);
     }
 
     @Override

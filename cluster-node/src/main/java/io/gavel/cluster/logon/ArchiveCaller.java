@@ -35,6 +35,8 @@ final class ArchiveCaller
     boolean isClosed;
     /** Whether it has asked for a replay as a feed. Then all of its replays count as those of feeds. */
     boolean isFeed;
+    /** Whether it has said that it is of this release. */
+    boolean isOfThisRelease;
 
     ArchiveCaller(final Image image, final String first, final long connectMs)
     {

@@ -221,7 +221,7 @@ public final class ArchiveGuard
         {
             authorise(image, templateId);
         }
-        else if (!authenticator.expect(image))
+        else if (!authenticator.expect(image, clientInfo(request)))
         {
             throw new Refusal("the archive has too many callers");
         }
@@ -322,7 +322,7 @@ public final class ArchiveGuard
         {
             throw new Refusal("its channel has no UDP endpoint");
         }
-        if (clientInfoLength(request) > CLIENT_INFO_MAX)
+        if (clientInfo(request).length() > CLIENT_INFO_MAX)
         {
             throw new Refusal("its caller's name is too long");
         }
@@ -334,17 +334,17 @@ public final class ArchiveGuard
         return CallerChannels.withChannel(request, channel);
     }
 
-    private static int clientInfoLength(final DirectBuffer request)
+    private static String clientInfo(final DirectBuffer request)
     {
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(request, 0);
         if (AuthConnectRequestDecoder.TEMPLATE_ID != header.templateId())
         {
-            return 0;
+            return "";
         }
         final AuthConnectRequestDecoder connect =
             new AuthConnectRequestDecoder().wrapAndApplyHeader(request, 0, header);
         connect.skipResponseChannel();
         connect.skipEncodedCredentials();
-        return connect.clientInfoLength();
+        return connect.clientInfo();
     }
 }

@@ -5,12 +5,15 @@ import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
 import io.gavel.engine.participant.StaffLogons;
+import io.gavel.proof.PasswordLogon;
 import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ScramSha256;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,8 +34,14 @@ public final class CredentialDirectory
     private volatile boolean isComplete;
     // While it is set, nobody else may log on.
     private volatile Entry filler;
+    // While this node logs on at its own cluster; else null.
+    private volatile OwnSecret own;
 
     private record Entry(ParticipantCredential credential, Role role, List<Secret> secrets, LogonKind kind)
+    {
+    }
+
+    private record OwnSecret(int participantId, Secret secret)
     {
     }
 
@@ -157,7 +166,47 @@ public final class CredentialDirectory
                 return each;
             }
         }
-        return null;
+        final OwnSecret lent = own;
+        final boolean isOwn = null != entry && null != lent && lent.participantId == participantId;
+        return isOwn && isProved.test(lent.secret.storedKey) ? lent.secret : null;
+    }
+
+    /**
+     * Lets this process log on as an operator until {@link #endOwnLogon}, by a random password that never leaves its
+     * memory. That is the first operator or a service. An emergency logon comes last, as it raises an alert.
+     *
+     * @return null where there is no such operator.
+     */
+    public PasswordLogon beginOwnLogon()
+    {
+        final ParticipantCredential credential = byId.keySet().stream().sorted().map(this::entry)
+            .filter(CredentialDirectory::isImpersonalOperator)
+            .min(Comparator.comparing((entry) -> LogonKind.EMERGENCY == entry.kind))
+            .map(Entry::credential).orElse(null);
+        if (null == credential)
+        {
+            return null;
+        }
+        final char[] password = ArchiveCredentials.newNodeKey().toCharArray();
+        final byte[] storedKey = ScramSha256.verifier(password, credential.salt(), credential.iterations()).storedKey();
+        own = new OwnSecret(credential.participantId(), new Secret(storedKey, StaffLogons.BY_PASSWORD, Long.MAX_VALUE));
+        return new PasswordLogon(credential.name(), password);
+    }
+
+    private static boolean isImpersonalOperator(final Entry entry)
+    {
+        if (null == entry || Role.OPERATOR != entry.role)
+        {
+            return false;
+        }
+        final boolean isNoPerson = Limits.FIRST_OPERATOR_ID == entry.credential.participantId() ||
+            LogonKind.SERVICE == entry.kind || LogonKind.EMERGENCY == entry.kind;
+        return isNoPerson && entry.secrets.stream().anyMatch((secret) -> StaffLogons.BY_PASSWORD == secret.passId);
+    }
+
+    public void endOwnLogon()
+    {
+        own = null;
     }
 
     /** A secret as it is now; null where it no longer holds. */

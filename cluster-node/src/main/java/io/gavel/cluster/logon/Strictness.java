@@ -18,6 +18,7 @@ public final class Strictness
 
     private final Map<String, Long> lastSeenMs = new ConcurrentHashMap<>();
     private final Map<String, Long> lastRefusedMs = new ConcurrentHashMap<>();
+    private final Map<String, Long> lastOlderServerMs = new ConcurrentHashMap<>();
     private final AtomicLong refusedFrames = new AtomicLong();
     private final LongSupplier clockMs;
     private volatile boolean isStrict;
@@ -50,6 +51,18 @@ public final class Strictness
     public void onOldCaller(final String who)
     {
         note(lastSeenMs, who);
+    }
+
+    /** Notes a caller of the archive that the newest rules, or a strict venue, could fail. As {@link #onOldCaller}. */
+    void onOlderServer(final String who)
+    {
+        note(lastOlderServerMs, who);
+    }
+
+    /** Those of the last minute, sorted; at most 100. */
+    public List<String> olderServers()
+    {
+        return recent(lastOlderServerMs);
     }
 
     void onWrongFollowerKey(final String host)

@@ -44,6 +44,12 @@ public final class CapacityUse
         heaviestId = heaviest.participantId();
     }
 
+    /** The least capacity with each table within its share. */
+    public long neededBytes()
+    {
+        return neededBytes;
+    }
+
     /** One JSON object, for a node whose heap holds so much. */
     public JsonObject jsonObject(final long nodeMaxBytes)
     {

@@ -66,6 +66,12 @@ public final class FundingFigures
             .limit(SYMBOLS_MAX).mapToObj(venue.assets().symbols()::symbol).toList();
     }
 
+    /** Whether the withdrawals of some asset wait since a restore. */
+    public boolean isUnreconciled()
+    {
+        return !unreconciled.isEmpty();
+    }
+
     /** The clock gives the venue's time, in nanoseconds since 1970. */
     public void register(final Meters meters, final LongSupplier clock)
     {

@@ -79,6 +79,11 @@ public final class ShardFigures
         return Optional.ofNullable(figures).map(Figures::map);
     }
 
+    public boolean hasLease()
+    {
+        return 0 != leaseMs;
+    }
+
     private Figures known()
     {
         return Objects.requireNonNullElse(figures, UNSHARDED);

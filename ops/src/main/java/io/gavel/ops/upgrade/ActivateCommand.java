@@ -29,8 +29,10 @@ import java.util.List;
 
 /** Puts the rules of a newer build into force, once every node runs one that has them. */
 @Command(name = "activate",
-    description = "Switch the venue to a newer release's rules, once every node runs that release.",
-    footer = {"", "This cannot be undone. On a venue with shards it switches all of them, unless --shard names one."})
+    description = "Switch the venue to a newer release's rules now, if every node runs that release.",
+    footer = {"",
+        "The nodes do this by themselves once all nodes and servers run the release, after gavel.activation.wait.",
+        "This cannot be undone. On a venue with shards it switches all of them, unless --shard names one."})
 public final class ActivateCommand extends OperatorCommand
 {
     private static final long POLL_MS = 100;

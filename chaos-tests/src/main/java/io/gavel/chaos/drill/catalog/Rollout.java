@@ -25,6 +25,8 @@ import java.util.stream.Stream;
 /** Restarts the processes of a venue from another build, each on its own directory, and proves what they run. */
 final class Rollout
 {
+    // The drills go back, and activate by themselves. An older build would refuse the key in a node's file.
+    private static final String HOLD = "-Dgavel.activation.wait=1d";
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final long POLL_MS = 20;
     private static final int ANSWERS = 5;
@@ -58,7 +60,7 @@ final class Rollout
     {
         Stream.of(context.node(0), context.node(1), context.node(2), context.gateway(), context.clientGateway(),
             context.courier())
-            .forEach(placement -> placement.build(build.classPath()).jvmFlag(LoadedClasses.JVM_FLAG));
+            .forEach(placement -> placement.build(build.classPath()).jvmFlag(LoadedClasses.JVM_FLAG).jvmFlag(HOLD));
         return context;
     }
 

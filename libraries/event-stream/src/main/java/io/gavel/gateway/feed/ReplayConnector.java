@@ -91,6 +91,7 @@ final class ReplayConnector
             // Aeron's default spins. When many feeds connect at once, that starves the driver for which they wait.
             .idleStrategy(new BackoffIdleStrategy(0, 0, PARK_NS, PARK_MAX_NS))
             .credentialsSupplier(credentials)
+            .clientName(EventStream.READER_NAME)
             .controlRequestChannel("aeron:udp?endpoint=" + node.archiveEndpoint())
             .controlResponseChannel("aeron:udp?endpoint=" + localHost(node.host()) + ":0");
         final AeronArchive.AsyncConnect connect = AeronArchive.asyncConnect(context);

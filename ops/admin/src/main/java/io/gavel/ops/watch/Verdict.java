@@ -102,7 +102,7 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
             disks(sample), overrunNodes(sample), lags(sample), retention(sample), followerKeys(sample),
             consumers(sample), gateways(sample), masterKey(sample), groups(sample), errors(sample),
             reporterDisks(sample), NetworkFindings.standby(sample),
-            certificates(sample), notifiers(sample), builds(sample), strictness(sample))
+            certificates(sample), notifiers(sample), builds(sample), UpgradeFindings.of(sample), strictness(sample))
             .flatMap(found -> found).toList();
         if (findings.isEmpty())
         {
