@@ -22,6 +22,7 @@ import io.gavel.cluster.consensus.SnapshotListing;
 import io.gavel.cluster.duty.DriverCounters;
 import io.gavel.cluster.duty.MappedClient;
 import io.gavel.cluster.logon.CredentialDirectory;
+import io.gavel.cluster.logon.LockedOut;
 import io.gavel.cluster.logon.OpenSessions;
 import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.logon.VenueAuthenticator;
@@ -220,6 +221,7 @@ public final class GavelNode implements AutoCloseable
         {
             credentials.awaitFilling(context.fillVerifier());
         }
+        credentials.lockOut(LockedOut.read(context.dataDir().toPath(), directory.restores()));
         return credentials;
     }
 

@@ -430,6 +430,7 @@ final class MatchingService implements NodeService
             figures.funding().look(exchange.venue());
             figures.emergency().look(exchange.venue());
             figures.restore().look(exchange.venue());
+            output.checkLockedOut(exchange.venue());
             snapshots.poll(exchange.venue());
             room.poll(exchange.venue(), System.nanoTime());
             figures.trades(exchange.venue().matchId() - matchIdAtStart);

@@ -7,6 +7,7 @@ import io.gavel.cluster.events.EventPublisher;
 import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.Venue;
 import io.gavel.engine.participant.Participants;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.PackedEvents;
@@ -145,6 +146,12 @@ final class ServiceOutput implements EngineOutput
     void onFilled()
     {
         directory.onFilled();
+    }
+
+    /** Lets those log on again whom a restore has locked out, if the state allows it. */
+    void checkLockedOut(final Venue venue)
+    {
+        directory.lockedOut().look(venue);
     }
 
     private void learn(final ParticipantCredential credential)

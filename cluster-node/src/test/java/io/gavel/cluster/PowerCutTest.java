@@ -11,12 +11,18 @@ import io.gavel.cluster.storage.NodeStorage;
 import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.cluster.storage.RecordingLogFile;
 import io.gavel.cluster.storage.TailRepair;
+import io.gavel.schema.EndRestoreReviewEncoder;
 import io.gavel.schema.EpochBeganDecoder;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.MessageHeaderEncoder;
+import io.gavel.schema.OpenVenueEncoder;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.ResumeEncoder;
 import io.gavel.schema.Side;
 import org.agrona.IoUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,6 +38,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 import static org.awaitility.Awaitility.await;
@@ -39,7 +46,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Nodes come back from a power cut by themselves. They lose nothing, or they begin an epoch. */
+/** Nodes come back from a power cut by themselves. They lose nothing, or they begin an epoch, closed. */
 @Tag("slow")
 @Timeout(180)
 class PowerCutTest
@@ -78,6 +85,7 @@ class PowerCutTest
 
         final ByteArrayOutputStream told = new ByteArrayOutputStream();
         cluster.start(0, TestCluster.BUILD, new PrintStream(told, true, StandardCharsets.UTF_8));
+        reopen();
         trade();
 
         assertTrue(told.toString(StandardCharsets.UTF_8).contains("the venue begins epoch"));
@@ -146,6 +154,7 @@ class PowerCutTest
         LostWrites.drop(cluster.dataDir(2), second, 3);
 
         cluster.startAll();
+        reopen();
         trade();
 
         assertVenueHas(4 * ORDERS, 1);
@@ -311,6 +320,10 @@ class PowerCutTest
             }
             cluster.start(cluster.context(nodeId).set(NodeSetting.POWER_CUT_WAIT, "100ms").conclude());
         }
+        if (isNoticed)
+        {
+            reopen();
+        }
         trade();
     }
 
@@ -346,6 +359,26 @@ class PowerCutTest
             assertEquals(RejectReason.NONE, operator.takeSnapshot());
         }
         running().forEach((id) -> await().atMost(BOUND).until(() -> cluster.statusLong(id, "snapshotCount") > 0));
+    }
+
+    /** Fails unless the epoch has closed the venue. Opens it on a connection that has had no command. */
+    private void reopen()
+    {
+        final int leader = cluster.awaitLeader();
+        await().atMost(BOUND).until(() -> cluster.status(leader).contains("\"closedAfterRestore\":true"));
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
+        final MessageHeaderEncoder header = new MessageHeaderEncoder();
+        try (ClusterClient client = ClusterClient.connect(
+            cluster.members(), "operator", TestCluster.OPERATOR_PASSWORD, (id, time, reply, at, length, frame) -> {}))
+        {
+            final Consumer<MessageEncoderFlyweight> send =
+                (message) -> assertTrue(client.offer(buffer, header.encodedLength() + message.encodedLength()));
+            send.accept(new ResumeEncoder().wrapAndApplyHeader(buffer, 0, header).connectionId(1));
+            send.accept(new EndRestoreReviewEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(1).why("test"));
+            send.accept(new OpenVenueEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(2).why("test"));
+            await().atMost(BOUND).until(
+                () -> client.poll() >= 0 && cluster.status(leader).contains("\"closedAfterRestore\":false"));
+        }
     }
 
     /** Rests orders, and returns a log position behind them that all running nodes have executed. */

@@ -2,10 +2,10 @@ package io.gavel.engine;
 
 import io.gavel.engine.risk.KillSwitches;
 
-/** What a restore leaves for an operator to do. Each shard has its own. */
+/** What a restore, or another loss of commands, leaves for an operator to do. Each shard has its own. */
 public final class AfterRestore
 {
-    /** Whether nobody has yet repeated the restrictions that the restore has lost. It stops nothing. */
+    /** Whether nobody has yet repeated the restrictions that the restore has lost. Until then it can't be opened. */
     public boolean awaitsReview;
 
     private final KillSwitches switches;

@@ -352,14 +352,13 @@ public final class Exchange
         connections.onNewLeadershipTerm();
     }
 
-    // A venue comes back from a power cut by itself.
-    private void awaitOperator(final int restores, final boolean closes)
+    private void awaitOperator(final int restores, final boolean isRestoredClosed)
     {
-        final boolean isAfterPowerCut = Lineage.RESTORES_MAX == restores && !closes;
-        if (venue.behaviour().has(Feature.CLOSED_RESTORES) && !isAfterPowerCut)
+        final boolean isAfterPowerCut = Lineage.RESTORES_MAX == restores && !isRestoredClosed;
+        if (venue.behaviour().has(isAfterPowerCut ? Feature.CLOSED_LOSSES : Feature.CLOSED_RESTORES))
         {
             venue.afterRestore().awaitsReview = true;
-            venue.afterRestore().closed(closes || venue.afterRestore().isClosed());
+            venue.afterRestore().closed(isAfterPowerCut || isRestoredClosed || venue.afterRestore().isClosed());
         }
     }
 

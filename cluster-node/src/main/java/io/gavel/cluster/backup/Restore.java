@@ -6,6 +6,7 @@ import io.aeron.cluster.RecordingLog;
 import io.gavel.cluster.ClockMark;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.config.DataDirectory;
+import io.gavel.cluster.logon.LockedOut;
 import io.gavel.cluster.storage.BootMark;
 import io.gavel.cluster.storage.Fault;
 import io.gavel.cluster.storage.LogAudit;
@@ -32,9 +33,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Makes the directories of nodes from those of a backup or of a stopped node. Everything is made in a work folder,
@@ -51,6 +54,8 @@ public final class Restore
     private final ReadingProgress progress;
     private final boolean closes;
     private final int lostInstruments;
+    private final Function<Epochs, Set<Integer>> lockOuts;
+    private Set<Integer> lockedOut = Set.of();
     private long logRecordingId;
     private long logPosition;
     private long logTimeNs;
@@ -66,13 +71,16 @@ public final class Restore
      *
      * @param closes          whether nobody trades or withdraws until an operator opens the venue.
      * @param lostInstruments at least so many ids of instruments are skipped; 0 where nobody has counted them.
+     * @param lockOuts        gives those who must not log on until the lost restrictions are repeated, for the epochs
+     *                        that the restored venue will have.
      */
-    public record Terms(long positionMax, long snapshotPositionMax, boolean closes, int lostInstruments)
+    public record Terms(long positionMax, long snapshotPositionMax, boolean closes, int lostInstruments,
+        Function<Epochs, Set<Integer>> lockOuts)
     {
         /** With all of the log, and its newest snapshot. */
         public static Terms whole(final boolean closes)
         {
-            return new Terms(END, END, closes, 0);
+            return new Terms(END, END, closes, 0, (epochs) -> Set.of());
         }
     }
 
@@ -83,6 +91,7 @@ public final class Restore
         snapshotPositionMax = terms.snapshotPositionMax;
         closes = terms.closes;
         lostInstruments = terms.lostInstruments;
+        lockOuts = terms.lockOuts;
         this.progress = progress;
     }
 
@@ -134,7 +143,8 @@ public final class Restore
         final long snapshotPositionMax, final ReadingProgress progress, final Consumer<RestoreResult> check,
         final List<Path> copies) throws IOException
     {
-        return run(from, to, new Terms(positionMax, snapshotPositionMax, false, 0), progress, check, copies);
+        final Terms open = new Terms(positionMax, snapshotPositionMax, false, 0, (epochs) -> Set.of());
+        return run(from, to, open, progress, check, copies);
     }
 
     /** The same on any terms. A source that can't be left closed is refused where they ask for that. */
@@ -214,6 +224,7 @@ public final class Restore
             DataDirectory.restoresFile(directories.staged(i)).raiseTo(beginsEpoch ? restores : 0);
             DataDirectory.closedRestoreFile(directories.staged(i)).raiseTo(closes ? restores : 0);
             DataDirectory.restoreNumberFile(directories.staged(i)).raiseTo(number);
+            LockedOut.write(directories.staged(i), lockedOut);
             // A copy has a mark too if its own machine's clock was behind, or if the log was cut before the jump.
             if (beginsEpoch && logTimeNs > nowNs)
             {
@@ -238,7 +249,7 @@ public final class Restore
 
     private void requireClosable()
     {
-        final String mend = ". Go on without --closed, and keep clients away until you have halted the market";
+        final String mend = ". Go on with --open, and keep clients away until you have halted the market";
         if (behaviourVersion < Feature.CLOSED_RESTORES.behaviour())
         {
             throw new BackupException(from + " follows behaviour " + behaviourVersion + ", and a venue can come back " +
@@ -374,6 +385,11 @@ public final class Restore
         final Epochs epochs = replay.exchange().venue().lineage().events();
         final int before = epochs.restores().size();
         restores = 0 == epochs.venueId() || before == Lineage.RESTORES_MAX ? 0 : before + 1;
+        if (restores > 0 && behaviourVersion >= Feature.CLOSED_RESTORES.behaviour())
+        {
+            // The new epoch's number is not known yet, but it is above all others.
+            lockedOut = lockOuts.apply(epochs.then(Integer.MAX_VALUE, replay.eventSeq()));
+        }
         if (null != events && eventsStop > replay.eventPosition())
         {
             // Events of what is not in the log: a node refuses to lead that has events which its log did not make.

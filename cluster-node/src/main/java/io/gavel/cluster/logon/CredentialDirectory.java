@@ -36,6 +36,7 @@ public final class CredentialDirectory
     private volatile Entry filler;
     // While this node logs on at its own cluster; else null.
     private volatile OwnSecret own;
+    private volatile LockedOut lockedOut = LockedOut.NOBODY;
 
     private record Entry(ParticipantCredential credential, Role role, List<Secret> secrets, LogonKind kind)
     {
@@ -98,8 +99,23 @@ public final class CredentialDirectory
         filler = null;
     }
 
+    /** Before anybody logs on. */
+    public void lockOut(final LockedOut afterRestore)
+    {
+        lockedOut = afterRestore;
+    }
+
+    public LockedOut lockedOut()
+    {
+        return lockedOut;
+    }
+
     private Entry entry(final int participantId)
     {
+        if (lockedOut.has(participantId))
+        {
+            return null;
+        }
         final Entry only = filler;
         if (null == only)
         {

@@ -1,35 +1,22 @@
 package io.gavel.ops.backup;
 
-import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import picocli.CommandLine.Option;
-
-import java.util.Locale;
 
 /** Whether a venue that has lost its newest commands comes back closed. */
 public final class ClosedOption
 {
-    @Option(names = "--closed",
-        description = "Nobody trades or withdraws until ./gavel open (default: a terminal asks; otherwise the venue " +
-        "trades at once).")
-    private boolean isGiven;
+    @Option(names = "--closed", description = "Nobody trades or withdraws until ./gavel open. This is the default.")
+    private boolean isClosed;
 
-    /** Asks a person who has not given the option, unless he has forbidden questions. */
-    public boolean decide(final Output output, final boolean mayAsk)
+    @Option(names = "--open",
+        description = "Trade at once, although lost halts, kill switches and revocations of keys no longer hold.")
+    private boolean isOpen;
+
+    public boolean closes(final Output output)
     {
-        if (isGiven || !mayAsk || !output.caller().isPerson())
-        {
-            return isGiven;
-        }
-        final String answer = output.caller().ask("Lost halts and revocations no longer hold. Keep the venue closed " +
-            "until you open it? [Y/n] ");
-
-        return switch (answer.toLowerCase(Locale.ROOT))
-        {
-            case "", "y", "yes" -> true;
-            case "n", "no" -> false;
-            default -> throw new CommandFailure("expected yes or no, actual '" + answer + "': nothing was changed");
-        };
+        output.refuseIf(isClosed && isOpen, "--closed and --open contradict each other: leave one out");
+        return !isOpen;
     }
 
     /** What an operator has to do about access, once the nodes run. */

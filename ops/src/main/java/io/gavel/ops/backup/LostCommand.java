@@ -30,8 +30,8 @@ import java.util.stream.Collectors;
     description = "After a restore, list the halts and other restrictions that were imposed after the backup was " +
         "made, and so were lost. With --repeat, impose them again.",
     footer = {"",
-        "The command finds only the restrictions that are recorded in the directories of --from. ./gavel status",
-        "shows a warning until you have imposed them again with --repeat."})
+        "The command finds only the restrictions that are recorded in the directories of --from. ./gavel open",
+        "refuses until you have imposed them again with --repeat."})
 public final class LostCommand extends VenueCommand
 {
     @Option(names = "--from", split = ",", paramLabel = "DIR,...",
@@ -39,14 +39,14 @@ public final class LostCommand extends VenueCommand
         "(default: the consoles and backups that the venue's folder names, as far as they are on this machine).")
     private List<Path> sources = List.of();
 
-    @Option(names = "--repeat", description = "Impose them again, and end the warning. It needs --why.")
+    @Option(names = "--repeat", description = "Impose them again, so that the venue may open. It needs --why.")
     private boolean repeats;
 
     @Option(names = "--except", split = ",", paramLabel = "N,...", description = "With --repeat: rows to leave out.")
     private List<Integer> exceptions = List.of();
 
     @Option(names = "--no-source",
-        description = "With --repeat: end the warning although no console, backup or node has outlived the restore.")
+        description = "With --repeat: go on although no console, backup or node has outlived the restore.")
     private boolean hasNoSource;
 
     @Mixin
@@ -74,6 +74,11 @@ public final class LostCommand extends VenueCommand
                     "console's --data, a backup or an old node's directory by --from. If none is left, ask your " +
                     "staff what they did last, repeat that by hand, and give --no-source");
             }
+            if (repeats && found.lockedOut().contains(client.participantId()))
+            {
+                throw new CommandFailure("the restore has lost a restriction of your own access, so another operator " +
+                    "has to run this command; nothing was changed");
+            }
             final List<Restriction> lost = found.list();
             final Repetition repetition = new Repetition(client);
             exceptions.forEach(row -> output.checkRange("--except", row, 1, lost.size()));
@@ -96,7 +101,7 @@ public final class LostCommand extends VenueCommand
             if (hasFailed)
             {
                 throw new CommandFailure(
-                    "not all were repeated, so ./gavel status still warns: mend those, or leave them out by --except");
+                    "not all were repeated, so the venue can't open yet: mend those, or leave them out by --except");
             }
         }
         return 0;
@@ -141,7 +146,7 @@ public final class LostCommand extends VenueCommand
 
         output.print(document, read + "\n" + rows(lost, repetition, document) +
             "\nwhat these sources have not seen is not listed: ask your staff what they did last" +
-            (repeats ? "" : "\nrepeat them, and end the warning, by ./gavel lost --repeat"));
+            (repeats ? "" : "\nrepeat them by ./gavel lost --repeat"));
     }
 
     /** Adds them to the document, and gives the same as text. */

@@ -25,7 +25,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Collects the restrictions that a venue's last restore has lost, from whatever has outlived it. */
 final class LostRestrictions
@@ -174,6 +176,12 @@ final class LostRestrictions
     {
         return newestBySubject.values().stream().filter(each -> each.isImposed() && isLost(each))
             .sorted(Comparator.comparingLong(Restriction::timeNs).thenComparing(Restriction::subject)).toList();
+    }
+
+    /** The participants who must not use the venue until those are repeated. */
+    Set<Integer> lockedOut()
+    {
+        return list().stream().flatMapToInt(each -> each.lockedOutId().stream()).boxed().collect(Collectors.toSet());
     }
 
     // An earlier restore's loss ends before the last one's begins.

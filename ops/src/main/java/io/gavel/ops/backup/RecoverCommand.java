@@ -12,6 +12,7 @@ import io.gavel.ops.cli.Progress;
 import io.gavel.ops.venue.FolderRecovery;
 import io.gavel.ops.venue.VenueFolder;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -60,6 +61,9 @@ public final class RecoverCommand extends GavelCommand
         "delete both again, and note the success in the backup for ./gavel doctor --go-live.")
     private boolean isRehearsal;
 
+    @Mixin
+    private ClosedOption closed;
+
     private final Map<Integer, RestoreResult> restored = new TreeMap<>();
 
     @Override
@@ -67,6 +71,7 @@ public final class RecoverCommand extends GavelCommand
     {
         output.checkReadable("--key " + key, key);
         restored.clear();
+        final boolean closes = closed.closes(output);
         final FolderRecovery recovery = new FolderRecovery(from, key);
         final VenueFolder folder = new VenueFolder(to.toAbsolutePath().normalize());
         if (isRehearsal)
@@ -86,11 +91,12 @@ public final class RecoverCommand extends GavelCommand
         }
         else
         {
-            recovery.makeFolder(folder.path(), this::restoreNodes);
-            next = restored.isEmpty() ? withoutNodes() : withNodes();
+            recovery.makeFolder(folder.path(), directories -> restoreNodes(directories, closes));
+            next = restored.isEmpty() ? withoutNodes() : withNodes(closes);
         }
 
-        final ObjectNode document = Output.object().put("directory", to.toString()).put("closed", !restored.isEmpty());
+        final ObjectNode document = Output.object().put("directory", to.toString())
+            .put("closed", closes && !restored.isEmpty());
         recovery.stores().forEach(document.putArray("stores")::add);
         restored.forEach((id, result) -> document.withArrayProperty("shards").addObject().put("shardId", id)
             .put("logPosition", result.logPosition()).put("eventSeq", result.eventSeq())
@@ -158,7 +164,7 @@ public final class RecoverCommand extends GavelCommand
         }
     }
 
-    private void restoreNodes(final Map<Integer, List<Path>> directories) throws IOException
+    private void restoreNodes(final Map<Integer, List<Path>> directories, final boolean closes) throws IOException
     {
         if (leavesNodes)
         {
@@ -170,7 +176,7 @@ public final class RecoverCommand extends GavelCommand
             try
             {
                 restored.put(shard.getKey(), RestoreCommand.restore(output, shard.getValue(), progress -> Restore.run(
-                    copy, shard.getValue(), Restore.Terms.whole(true), progress, made -> {}, List.of(copy))));
+                    copy, shard.getValue(), Restore.Terms.whole(closes), progress, made -> {}, List.of(copy))));
             }
             catch (final CommandFailure e)
             {
@@ -183,10 +189,10 @@ public final class RecoverCommand extends GavelCommand
     private String withoutNodes()
     {
         return "its nodes have no data yet, so don't start it. If the other hosts trade, run ./gavel rebuild-node; " +
-            "otherwise make the data of all nodes by ./gavel restore --closed";
+            "otherwise make the data of all nodes by ./gavel restore";
     }
 
-    private String withNodes()
+    private String withNodes(final boolean closes)
     {
         final StringBuilder text = new StringBuilder();
         restored.forEach((id, result) -> text.append(restored.size() == 1 ? "" : "shard " + id + ": ")
@@ -194,6 +200,6 @@ public final class RecoverCommand extends GavelCommand
             .append("; MAY BE LOST: all that came later\n"));
 
         return text + "start it by ./gavel up " + to +
-            (restored.size() == 1 ? "" : ", and run ./gavel shard reconcile") + "\n" + ClosedOption.advice(true);
+            (restored.size() == 1 ? "" : ", and run ./gavel shard reconcile") + "\n" + ClosedOption.advice(closes);
     }
 }

@@ -11,6 +11,7 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.lost.Restriction;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
@@ -22,8 +23,6 @@ import java.util.concurrent.CompletableFuture;
 /** Words a lost {@link Restriction}, and imposes it again. */
 final class Repetition
 {
-    private static final int FIRST_OPERATOR_ID = 0;
-
     private final GavelClient client;
     private final Map<Integer, String> names;
     private final List<Asset> assets;
@@ -64,6 +63,7 @@ final class Repetition
             case PASSWORD -> "end the old password of " + name(lost) + ", who then needs a new one";
             case FACTOR_RESET -> "reset the second factors of " + name(lost);
             case DISABLED -> "disable " + name(lost);
+            case ROLE -> "give " + name(lost) + " the role " + role(lost);
             case STAFF_DEMAND -> "demand a second factor of all staff";
             case TWO_PERSON_CONTROL -> "turn two-person control on";
             case SUSPENDED -> "suspend account " + lost.target();
@@ -91,16 +91,18 @@ final class Repetition
             case HALT ->
                 listing(lost) == null ? Result.NOT_NEEDED : resultOf(operator.day().halt(listing(lost).symbol()));
             case MARKET_KILL -> resultOf(operator.risk().kill(Scope.MARKET, 0));
-            case PARTICIPANT_KILL -> resultOf(operator.risk().kill(Scope.PARTICIPANT, id(lost)));
-            case ACCOUNT_KILL -> resultOf(operator.risk().kill(Scope.ACCOUNT, id(lost)));
+            case PARTICIPANT_KILL -> resultOf(operator.risk().kill(Scope.PARTICIPANT, lost.targetId()));
+            case ACCOUNT_KILL -> resultOf(operator.risk().kill(Scope.ACCOUNT, lost.targetId()));
             case REVOKED_KEY -> resultOf(operator.revokeApiKey(lost.target()));
             // No event has the new password, so the old one gives way to one that nobody knows.
-            case PASSWORD -> resultOf(operator.setPassword(id(lost), Secrets.random().toCharArray()));
-            case FACTOR_RESET -> resetFactor(id(lost), operator);
-            case DISABLED -> resultOf(operator.disableParticipant(id(lost)));
+            case PASSWORD -> resultOf(operator.setPassword(lost.targetId(), Secrets.random().toCharArray()));
+            case FACTOR_RESET -> resetFactor(lost.targetId(), operator);
+            case DISABLED -> resultOf(operator.disableParticipant(lost.targetId()));
+            case ROLE -> resultOf(
+                operator.setRole(lost.targetId(), role(lost), Integer.parseInt(lost.target().split(" ")[2])));
             case STAFF_DEMAND -> resultOf(operator.staff().demand(true));
             case TWO_PERSON_CONTROL -> resultOf(operator.proposals().setControl(true));
-            case SUSPENDED -> resultOf(operator.risk().setAccountStatus(id(lost), AccountStatus.SUSPENDED));
+            case SUSPENDED -> resultOf(operator.risk().setAccountStatus(lost.targetId(), AccountStatus.SUSPENDED));
             case REMOVED_DESTINATION -> remove(destination(lost), operator);
         };
     }
@@ -124,8 +126,8 @@ final class Repetition
     {
         return switch (lost.kind())
         {
-            case PASSWORD -> id(lost) == client.participantId() || id(lost) == FIRST_OPERATOR_ID;
-            case PARTICIPANT_KILL, FACTOR_RESET, DISABLED -> id(lost) == client.participantId();
+            case PASSWORD -> lost.targetId() == Restriction.FIRST_OPERATOR_ID;
+            case PARTICIPANT_KILL, FACTOR_RESET -> lost.targetId() == client.participantId();
             default -> false;
         };
     }
@@ -163,16 +165,16 @@ final class Repetition
 
     private Listing listing(final Restriction lost)
     {
-        return client.knownInstrument(id(lost));
+        return client.knownInstrument(lost.targetId());
     }
 
     private String name(final Restriction lost)
     {
-        return Participants.shown(names, id(lost));
+        return Participants.shown(names, lost.targetId());
     }
 
-    private static int id(final Restriction lost)
+    private static Role role(final Restriction lost)
     {
-        return Integer.parseInt(lost.target());
+        return Role.valueOf(lost.target().split(" ")[1]);
     }
 }

@@ -20,6 +20,7 @@ import io.gavel.ops.cli.Progress;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.venue.VenueFolder;
 import io.gavel.ops.venue.VenueHosts;
+import io.gavel.venue.Epochs;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,6 +38,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -91,6 +94,11 @@ public final class RestoreCommand extends GavelCommand
         description = "How many instruments the copy lacks, if more than 256. No new one gets any of their ids.")
     private int lostInstruments;
 
+    @Option(names = "--lost-from", split = ",", paramLabel = "DIR,...",
+        description = "A console's --data, a backup or an old node's directory that knows who has lost his access " +
+        "since the copy. He can't log on (default: the consoles and backups of the folder that --to is in).")
+    private List<Path> lostSources = List.of();
+
     @Mixin
     private ClosedOption closed;
 
@@ -102,7 +110,9 @@ public final class RestoreCommand extends GavelCommand
         final Optional<Path> sign = forgetsShards ? Optional.empty() : signOfShards(targets);
         final List<Path> copies = Stream.concat(Stream.of(from), others.stream()).toList();
         final String choice = takeNewest(copies);
-        final Restore.Terms terms = new Restore.Terms(position, snapshot, closed.decide(output, true), lostInstruments);
+        final List<Path> sources = Stream.concat(copies.stream(), lostSources(targets.get(0)).stream()).toList();
+        final Restore.Terms terms = new Restore.Terms(
+            position, snapshot, closed.closes(output), lostInstruments, epochs -> lockedOut(epochs, sources));
         final Witnesses witnesses = new Witnesses();
         folderAround(targets.get(0)).map(own -> folderAround(own).orElse(own))
             .map(folder -> folder.resolve(VenueFile.CERTIFICATES_NAME)).filter(Files::exists)
@@ -130,6 +140,42 @@ public final class RestoreCommand extends GavelCommand
             "./gavel funding reconcile\nthen end staff's part of that wait: see ./gavel funding review") +
             (beginsEpoch ? "\n" + ClosedOption.advice(terms.closes()) : ""));
         return 0;
+    }
+
+    private List<Path> lostSources(final Path target) throws IOException
+    {
+        for (final Path source : lostSources)
+        {
+            output.refuseIf(!Files.isDirectory(source), "--lost-from " + source + " is no directory");
+        }
+        final Optional<Path> folder = venueFolderAround(target);
+
+        return !lostSources.isEmpty() || folder.isEmpty() ? lostSources :
+            new VenueFolder(folder.get()).witnessDirectories();
+    }
+
+    // A damaged source must not keep the venue from being restored. It stays closed, and ./gavel lost reads it again.
+    private Set<Integer> lockedOut(final Epochs epochs, final List<Path> sources)
+    {
+        final LostRestrictions found = new LostRestrictions(List.of(epochs), output::progress);
+        for (final Path source : sources)
+        {
+            try
+            {
+                found.read(source);
+            }
+            catch (final IOException | CommandFailure e)
+            {
+                output.progress("whom " + source + " would lock out is not known: " + Errors.describe(e));
+            }
+        }
+        final Set<Integer> ids = found.lockedOut();
+        if (!ids.isEmpty())
+        {
+            output.progress("the participants " + new TreeSet<>(ids) + " have lost their access since, and can't log " +
+                "on until another operator has run ./gavel lost --repeat");
+        }
+        return ids;
     }
 
     private String unnoted(final Path target) throws IOException
@@ -193,15 +239,17 @@ public final class RestoreCommand extends GavelCommand
     }
 
     // A further shard's folder lies in its machine's as a node's directory does. That may be in the operator's.
+    private static Optional<Path> venueFolderAround(final Path target)
+    {
+        return folderAround(target).map(own -> folderAround(own).orElse(own))
+            .map(folder -> Files.isDirectory(folder.resolveSibling("authority")) ? folder.getParent() : folder);
+    }
+
     static List<URI> gatewaysAround(final Path target) throws IOException
     {
-        final Path folder = folderAround(target).map(own -> folderAround(own).orElse(own)).orElse(null);
-        if (folder == null)
-        {
-            return List.of();
-        }
-        final boolean hasOperators = Files.isDirectory(folder.resolveSibling("authority"));
-        return new VenueHosts(hasOperators ? folder.getParent() : folder).clientGateways();
+        final Optional<Path> folder = venueFolderAround(target);
+
+        return folder.isEmpty() ? List.of() : new VenueHosts(folder.get()).clientGateways();
     }
 
     private List<Path> targets() throws IOException

@@ -78,7 +78,7 @@ public final class Examples
         strict on --why "all brokers have upgraded"
         strict off --why "one broker went back"
         upgrade --from /var/lib/gavel/node0 --to /var/lib/gavel/node0-new
-        restore --from /var/backups/gavel --to node0,node1,node2 --closed
+        restore --from /var/backups/gavel --to node0,node1,node2
         restore --from backup --also survivor --to node0,node1,node2 --gateway http://host1:8091/
         recover --from /mnt/backup --key backup.key --to venue
         recover --rehearse --from /mnt/backup --key backup.key --to scratch

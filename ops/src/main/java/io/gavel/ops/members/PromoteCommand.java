@@ -50,11 +50,15 @@ public final class PromoteCommand extends MachinesCommand
     int run() throws IOException, InterruptedException
     {
         Witnesses.check(gateways, output);
+        final boolean closes = closed.closes(output);
         final Promotion first = new Promotion(configured, nodes);
         first.check(ignoresLeader);
         final Map<Integer, Promotion> shards = furtherShards();
+        if (closes)
+        {
+            first.checkClosable();
+        }
         confirm(first, shards.keySet());
-        final boolean closes = closed.decide(output, !isConfirmed);
 
         final List<URI> running = gateways.isEmpty() && hosts != null ? hosts.clientGateways() : gateways;
         if (hosts != null)

@@ -8,6 +8,7 @@ import io.gavel.ops.backup.Witnesses;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.watch.VenueStatus;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Members;
 import tools.jackson.databind.node.ObjectNode;
 import java.net.URI;
@@ -71,6 +72,18 @@ final class Promotion
         {
             throw new CommandFailure(old.members() + " has a leader, and trades. To leave it all the same, halt the " +
                 "market and give --even-if-trading. Nothing was changed");
+        }
+    }
+
+    /** The new nodes would find this out too, but only after the old ones have stopped for good. */
+    void checkClosable() throws InterruptedException
+    {
+        final int needed = Feature.CLOSED_RESTORES.behaviour();
+        if (VenueStatus.askOnly(old.members()).answers().stream()
+            .anyMatch(node -> node.isLeader() && node.behaviourVersion() < needed))
+        {
+            throw new CommandFailure("the venue can come back closed only from behaviour " + needed + ". Halt the " +
+                "market, and give --open. Nothing was changed");
         }
     }
 

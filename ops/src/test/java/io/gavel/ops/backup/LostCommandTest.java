@@ -42,7 +42,7 @@ class LostCommandTest
             {
                 venue.ok(line.startsWith("key") ? line : line + " --why lost");
             }
-            venue.restore(backup, "");
+            venue.restore(backup, "--open");
             venue.awaitStatus(WARNING);
             final String lost = "lost --from " + dir.resolve("lost0");
 
@@ -79,7 +79,7 @@ class LostCommandTest
         {
             final Path backup = venue.copy("backup");
             venue.ok("halt MSFT --why lost");
-            venue.restore(backup, "--closed");
+            venue.restore(backup, "");
 
             Calls.assertReleasedAnswers("closed-venue", Map.of("oldNode", dir.resolve("lost0").toString(),
                 "operator", "--venue \"" + venue.nodes.venueFile() + "\""));
@@ -87,7 +87,7 @@ class LostCommandTest
     }
 
     @Test
-    void shouldRepeatTheMarketsHaltAndLeaveTheOwnPasswordToItsOwner() throws Exception
+    void shouldRepeatTheMarketsHaltButNotForSomebodyWhosePasswordHasChanged() throws Exception
     {
         try (RestoredVenue venue = new RestoredVenue(1, dir))
         {
@@ -97,13 +97,15 @@ class LostCommandTest
             venue.ok("participant password olga --why lost --new-password-file " + dir.resolve("password"));
             venue.ok("participant add carol --new-password-file " + dir.resolve("password"));
             venue.ok("participant disable carol --why lost");
-            venue.restore(backup, "--closed");
+            venue.restore(backup, "");
 
-            final List<String> results = column(
-                venue, "lost --repeat --why restore --from " + dir.resolve("lost0") + venue.as("olga"), "result");
-            venue.ok("open --why restore" + venue.as("olga"));
+            final String repeat = "lost --repeat --why restore --from " + dir.resolve("lost0");
+            assertTrue(venue.run(repeat + venue.as("olga")).err().contains("another operator has to run"));
+            assertEquals(1, venue.run("open --why restore" + venue.as("olga")).status());
+            final List<String> results = column(venue, repeat, "result");
+            venue.ok("open --why restore");
 
-            assertEquals(List.of("repeated", Repetition.Result.BY_HAND.text(), "not needed"), results);
+            assertEquals(List.of("repeated", "repeated", "not needed"), results);
             assertTrue(venue.run("order new AAPL buy 1 320.00" + venue.as("alice")).toString()
                 .contains("INSTRUMENT_HALTED"));
             venue.ok("resume --market --why over");
@@ -133,7 +135,7 @@ class LostCommandTest
             }
             assertEquals(1, venue.run("staff two-person on --why lost" + venue.as("olga")).status());
             venue.ok("staff two-person on --why lost" + venue.as("otto"));
-            venue.restore(backup, "--closed");
+            venue.restore(backup, "");
             final String lost = "lost --from " + dir.resolve("lost0");
 
             assertEquals(List.of("remove the USD destination thief of alice",

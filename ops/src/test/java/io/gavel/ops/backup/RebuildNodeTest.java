@@ -8,6 +8,7 @@ import io.gavel.cluster.TestCluster;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.ops.Run;
 import io.gavel.ops.venue.Shares;
+import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +57,7 @@ class RebuildNodeTest
     }
 
     @Test
-    void shouldBeginAnEpochWhenAMajorityIsRebuiltFromAnOldCopy() throws Exception
+    void shouldBeginAnEpochAndCloseWhenAMajorityIsRebuiltFromAnOldCopy() throws Exception
     {
         try (TestCluster cluster = TestCluster.launch(3))
         {
@@ -71,6 +72,12 @@ class RebuildNodeTest
                 cluster.start(cluster.context(nodeId).set(NodeSetting.POWER_CUT_WAIT, "1s").conclude());
             }
 
+            try (GavelClient client = connect(cluster, "operator"))
+            {
+                assertEquals(RejectReason.NOT_RECONCILED, client.operator().openVenue().join().rejectReason());
+                assertFalse(client.operator().endRestoreReview().join().isRejected());
+                assertFalse(client.operator().openVenue().join().isRejected());
+            }
             assertNotEquals(orderId, place(cluster), "an order id was given out twice");
         }
     }

@@ -71,8 +71,8 @@ class RestoreCommandTest
         RestoreNote.raise(source, 7);
         final List<Path> made = List.of(dir.resolve("made0"), dir.resolve("made1"));
 
-        final Run run = Run.of(
-            "restore", "--from=" + source, "--to=" + made.get(0) + "," + made.get(1), "--lost-instruments=" + lost);
+        final Run run = Run.of("restore", "--open", "--from=" + source, "--to=" + made.get(0) + "," + made.get(1),
+            "--lost-instruments=" + lost);
 
         assertEquals(0, run.status(), run::toString);
         for (final Path each : List.of(source, made.get(0), made.get(1)))
@@ -87,7 +87,8 @@ class RestoreCommandTest
         final Path source = copyIn(dir.resolve("source"));
         RestoreNote.raise(source, 7);
 
-        final Run run = Run.of("restore", "--from=" + source, "--to=" + dir.resolve("new"), "--lost-instruments=30977");
+        final Run run =
+            Run.of("restore", "--open", "--from=" + source, "--to=" + dir.resolve("new"), "--lost-instruments=30977");
 
         assertTrue(run.status() != 0 && run.err().contains("at most 30976 lost instruments"), run::toString);
         assertEquals(7, RestoreNote.read(source));
@@ -100,7 +101,7 @@ class RestoreCommandTest
 
     private static String restore(final Path source, final Path other, final Path target)
     {
-        final Run run = Run.of("restore", "--from=" + source, "--also=" + other, "--to=" + target);
+        final Run run = Run.of("restore", "--open", "--from=" + source, "--also=" + other, "--to=" + target);
         assertEquals(0, run.status(), run::toString);
         return run.out();
     }

@@ -86,7 +86,7 @@ class StaffRestoresTest
         final Visitor reader = inside(dora, prove(dora, codes.get("dora").get(0).asString()));
         await().atMost(Duration.ofMinutes(1)).until(() -> !reader.audited("policy").isEmpty());
         console.close();
-        venue.restore(backup, "--closed");
+        venue.restore(backup, "");
         startConsole();
 
         assertCode("FACTORS_ELSEWHERE", prove(waiting("ann"), appCode("ann")));
@@ -120,8 +120,9 @@ class StaffRestoresTest
         final Visitor before = enrol("dora");
         await().atMost(Duration.ofMinutes(1)).until(() -> !before.audited("lost").isEmpty());
         console.close();
-        venue.restore(backup, "--closed");
+        venue.restore(backup, "");
         // The new events reach beyond the console's place, which then lies amid one of them.
+        venue.ok("lost --repeat --no-source --why restore");
         venue.ok("open --why restore");
         IntStream.range(0, 12).forEach(i -> venue.ok("asset add NEW" + i + " --why since"));
 

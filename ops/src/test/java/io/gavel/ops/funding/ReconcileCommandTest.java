@@ -217,7 +217,7 @@ class ReconcileCommandTest extends FundingFixture
     {
         cluster.stopAll();
         final Path old = Files.move(cluster.dataDir(0), cluster.dir().resolve("old"));
-        final Run run = Run.of("restore", "--from", old.toString(), "--to", cluster.dataDir(0).toString(),
+        final Run run = Run.of("restore", "--open", "--from", old.toString(), "--to", cluster.dataDir(0).toString(),
             "--position", Long.toString(position));
         assertTrue(run.out().contains("./gavel funding reconcile"), run::toString);
         cluster.startAll();

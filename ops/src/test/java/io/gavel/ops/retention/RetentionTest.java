@@ -216,7 +216,8 @@ class RetentionTest
             assertSays("right", Run.of("verify", copy.toString()));
             IoUtil.delete(venue.cluster.dataDir(0).toFile(), false);
 
-            assertSays("", Run.of("restore", "--from", copy.toString(), "--to", venue.cluster.dataDir(0).toString()));
+            assertSays("",
+                Run.of("restore", "--open", "--from", copy.toString(), "--to", venue.cluster.dataDir(0).toString()));
             venue.start(0);
 
             venue.awaitFigure(0, "eventSeq", eventSeq);

@@ -83,6 +83,9 @@ class ShardCommandsTest
         says("shard add --cancel", "shard 1 is taken back");
 
         says("shard add " + second.members(), "shard 1 is at " + second.members());
+        await().until(() -> first.cluster().status(0).contains("\"leaseMs\":30000"));
+        // The following tests run a courier only now and then.
+        done("shard lease off --why test");
         says("shard add " + second.members(), "shard 1 is at " + second.members());
         refused("staff two-person on --why live", "couriers between shards must log on as 'courier'");
 
@@ -216,7 +219,7 @@ class ShardCommandsTest
         refused("limit set account 1 MAX_ORDER_LOTS 1000 --why test", "NOT DONE there");
         final Path data = second.cluster().dataDir(0);
         Files.move(data, dir.resolve("lost"));
-        says("restore --from " + backup.resolve("shard1") + " --to " + data, "./gavel shard reconcile");
+        says("restore --open --from " + backup.resolve("shard1") + " --to " + data, "./gavel shard reconcile");
         second.start(second.members().nodes().get(0));
         await().atMost(PATIENCE).until(() -> gavel("status").out().contains("Shard 1 refuses orders"));
 

@@ -60,6 +60,10 @@ final class Combination
             awaitAllCaughtUp();
             stage.check(epochs() == epochsBefore || damage.explainsEpoch(),
                 "an epoch began although a majority of the logs was sure");
+            if (leader().filter(status -> status.document().path("closedAfterRestore").asBoolean()).isPresent())
+            {
+                OperatorCommand.reopen(stage);
+            }
         }
         finally
         {

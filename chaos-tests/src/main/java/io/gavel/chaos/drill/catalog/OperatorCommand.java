@@ -40,6 +40,14 @@ final class OperatorCommand
         return Output.JSON.readTree(out.toString());
     }
 
+    /** Opens a venue that a loss of commands has closed. Fails where it is not closed. */
+    static void reopen(final DrillStage stage) throws IOException
+    {
+        final String venue = stage.venue().venueFile().toString();
+        run(stage, "lost", "--repeat", "--no-source", "--why", "drill", "--venue", venue);
+        run(stage, "open", "--why", "drill", "--venue", venue);
+    }
+
     /**
      * Makes a node's directory anew from its peers.
      *

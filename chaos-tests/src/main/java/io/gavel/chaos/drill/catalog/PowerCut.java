@@ -24,7 +24,7 @@ final class PowerCut
     {
         return new Drill("power-cut",
             "Cuts the power of one node, which loses nothing, and then of all nodes. With durability sync nothing is " +
-            "lost; with page-cache the venue tells clients that commands may be lost.",
+            "lost; with page-cache the venue closes, and tells clients that commands may be lost.",
             60, PowerCut::run)
             .venuePerRound(() -> new VenueContext().withClientGateway("--requests=0").withFix())
             .clients(new Clients(0, 0, COMMANDS_PER_SECOND, Build.own()))
@@ -126,6 +126,10 @@ final class PowerCut
             stage.venue().clientGateway().restart();
         }
         stage.awaitLeader();
+        if (Durability.SYNC != stage.venue().durability())
+        {
+            OperatorCommand.reopen(stage);
+        }
         stage.load().trade();
         stage.awaitNewAnswer();
     }

@@ -133,7 +133,7 @@ final class RegionLoss
         stage.fault("the first region is cut off, with its nodes running, and its gateways are gone");
         IntStream.range(0, NODES).forEach(hosts::cutFromClients);
         venue.clientGateway().kill();
-        final JsonNode promoted = OperatorCommand.run(stage, "promote", "--yes", "--timeout", "2m",
+        final JsonNode promoted = OperatorCommand.run(stage, "promote", "--yes", "--open", "--timeout", "2m",
             "--config", venue.configOf(standby.nodes().get(0)).toString(), "--gateway", venue.gatewayUri().toString());
         stage.check(promoted.path("lostEventsMin").asLong() > 0 && promoted.path("unfenced").size() == NODES,
             "expected promote to name a loss and the nodes that it has not reached, actual " + promoted);

@@ -2,6 +2,8 @@ package io.gavel.ops.lost;
 
 import io.gavel.venue.Epochs;
 
+import java.util.OptionalInt;
+
 /**
  * A command has stopped trading or taken access away, or has ended that.
  *
@@ -9,19 +11,43 @@ import io.gavel.venue.Epochs;
  * @param eventId of its report, by {@link Epochs#id(int, long)}. So it says whether a restore has lost it.
  * @param target  the id of the instrument, account, participant or API key; empty for the whole venue. For a
  *                destination its owner's id, its asset's id, its address and its tag if any, with spaces between them.
+ *                For a role the participant's id, the role, and the id of whose executions he reads.
  */
 public record Restriction(long venueId, long eventId, long timeNs, Kind kind, String target, boolean isImposed)
 {
+    public static final int FIRST_OPERATOR_ID = 0;
+
     /** The audit trail stores these names. */
     public enum Kind
     {
         MARKET_HALT, HALT, MARKET_KILL, PARTICIPANT_KILL, ACCOUNT_KILL, REVOKED_KEY, PASSWORD, FACTOR_RESET, DISABLED,
-        STAFF_DEMAND, TWO_PERSON_CONTROL, SUSPENDED, REMOVED_DESTINATION
+        STAFF_DEMAND, TWO_PERSON_CONTROL, SUSPENDED, REMOVED_DESTINATION, ROLE
+    }
+
+    /**
+     * The participant who must not use the venue while it lacks this restriction, if any. The first operator has to
+     * repeat what others can't, so it is locked out only if it is no operator any more.
+     */
+    public OptionalInt lockedOutId()
+    {
+        final boolean locksOut = switch (kind)
+        {
+            case DISABLED, ROLE -> true;
+            case PASSWORD, FACTOR_RESET, PARTICIPANT_KILL -> targetId() != FIRST_OPERATOR_ID;
+            default -> false;
+        };
+        return locksOut ? OptionalInt.of(targetId()) : OptionalInt.empty();
+    }
+
+    /** The id with which the target begins. */
+    public int targetId()
+    {
+        return Integer.parseInt(target.split(" ")[0]);
     }
 
     /** Of the restrictions with one subject, only the newest counts. */
     public String subject()
     {
-        return kind + " " + target;
+        return kind + " " + (kind == Kind.ROLE ? targetId() : target);
     }
 }

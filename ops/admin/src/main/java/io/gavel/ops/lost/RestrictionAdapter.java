@@ -15,6 +15,8 @@ import io.gavel.schema.ParticipantEnabledDecoder;
 import io.gavel.schema.PasswordSetDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ResumeTradingDecoder;
+import io.gavel.schema.Role;
+import io.gavel.schema.RoleSetDecoder;
 import io.gavel.schema.SetFactorDecoder;
 import io.gavel.schema.StaffDemandSetDecoder;
 import io.gavel.schema.TradingPhase;
@@ -90,6 +92,7 @@ public final class RestrictionAdapter implements EventStream.EventConsumer
                 new ParticipantDisabledDecoder().wrapAndApplyHeader(buffer, offset, header).participantId(), true);
             case ParticipantEnabledDecoder.TEMPLATE_ID -> add(Kind.DISABLED,
                 new ParticipantEnabledDecoder().wrapAndApplyHeader(buffer, offset, header).participantId(), false);
+            case RoleSetDecoder.TEMPLATE_ID -> onRole(new RoleSetDecoder().wrapAndApplyHeader(buffer, offset, header));
             case StaffDemandSetDecoder.TEMPLATE_ID -> add(Kind.STAFF_DEMAND, "",
                 new StaffDemandSetDecoder().wrapAndApplyHeader(buffer, offset, header).demanded() != 0);
             case TwoPersonControlSetDecoder.TEMPLATE_ID -> add(Kind.TWO_PERSON_CONTROL, "",
@@ -145,6 +148,13 @@ public final class RestrictionAdapter implements EventStream.EventConsumer
         {
             add(Kind.FACTOR_RESET, event.participantId(), true);
         }
+    }
+
+    // No event has the former role, so every role but the highest may have taken rights away.
+    private void onRole(final RoleSetDecoder event)
+    {
+        final Role role = event.exactRole() == Role.NULL_VAL ? event.role() : event.exactRole();
+        add(Kind.ROLE, event.participantId() + " " + role + " " + event.ofParticipantId(), role != Role.OPERATOR);
     }
 
     // Only a verified account trades and withdraws again, so no other status ends a suspension.

@@ -18,7 +18,8 @@ final class RestoreFindings
     {
         final boolean awaitsReview = says(sample, "restoreAwaitsReview");
         final Verdict closed = new Verdict(Verdict.Level.WARNING, "The venue is closed after a restore.",
-            List.of("Nobody trades or withdraws until an operator opens it."),
+            List.of("Nobody trades or withdraws until an operator opens it. A power cut that may have lost commands, " +
+            "or a rebuild of most nodes, closes it too."),
             awaitsReview ? "Repeat the lost restrictions by ./gavel lost --repeat, then run ./gavel open." :
             "Run ./gavel open.");
         final Verdict lost = new Verdict(
