@@ -219,7 +219,7 @@ final class VenueSession implements AutoCloseable
 
     private void logOn(final ClientGateway.Settings settings) throws IOException
     {
-        Directories.create(settings.directory);
+        Directories.createForData(settings.directory);
         if (embedded == null)
         {
             // What a killed process had not sent is dropped: another gateway may have said that it was not placed.

@@ -243,7 +243,7 @@ public final class GatewayContext
         dataDir = path(DATA_DIR, "gateway-data");
         try
         {
-            Directories.create(dataDir);
+            Directories.createForData(dataDir);
             Files.delete(Files.createTempFile(dataDir, "writable", ".tmp"));
         }
         catch (final IOException e)

@@ -29,10 +29,8 @@ import org.agrona.CloseHelper;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -168,12 +166,7 @@ public final class Reporter implements Monitored, AutoCloseable
 
     private void start() throws IOException
     {
-        final Path directory = context.directory;
-        if (!Files.isDirectory(directory))
-        {
-            Files.setPosixFilePermissions(
-                Directories.create(directory), PosixFilePermissions.fromString("rwxr-x---"));
-        }
+        final Path directory = Directories.createForData(context.directory);
         lock = FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (null == lock.tryLock())
         {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /** Where a media driver has its buffers: in memory where there is room, else on disk. */
@@ -100,6 +101,22 @@ public final class DriverDirectory implements AutoCloseable
             existing = existing.getParent();
         }
         return existing.toFile().getTotalSpace();
+    }
+
+    /** For after the driver's launch, which makes a chosen directory anew. Its buffers hold all that is sent. */
+    public void closeToOthers()
+    {
+        try
+        {
+            if (directory == null)
+            {
+                Files.setPosixFilePermissions(Path.of(path), PosixFilePermissions.fromString("rwx------"));
+            }
+        }
+        catch (final IOException e)
+        {
+            throw new UncheckedIOException(path + " cannot be closed to other users", e);
+        }
     }
 
     /** Makes the private folder around it again, if that was deleted. A chosen directory has none. */

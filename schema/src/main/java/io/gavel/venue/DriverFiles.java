@@ -4,6 +4,7 @@ import io.aeron.CncFileDescriptor;
 import io.gavel.threads.Daemons;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ public final class DriverFiles implements AutoCloseable
     public DriverFiles(final DriverDirectory directory)
     {
         this.directory = directory;
+        directory.closeToOthers();
         checks = THREAD.scheduleWithFixedDelay(this::mend, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
         KEPT.add(this);
     }
@@ -70,10 +72,11 @@ public final class DriverFiles implements AutoCloseable
             {
                 Files.createDirectories(Path.of(directory.path(), folder));
             }
+            directory.closeToOthers();
             log(Level.WARNING, "has been made again");
             hasFailed = false;
         }
-        catch (final IOException e)
+        catch (final IOException | UncheckedIOException e)
         {
             if (!hasFailed)
             {

@@ -35,4 +35,14 @@ class DriverFilesTest
         }
         assertFalse(Files.exists(own));
     }
+
+    @Test
+    void shouldCloseAChosenDirectoryToOtherUsers(@TempDir final Path dir) throws IOException
+    {
+        Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+        new DriverFiles(DriverDirectory.of(dir.toString())).close();
+
+        assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(dir)));
+    }
 }

@@ -185,7 +185,7 @@ public final class DropCopyServer implements Monitored, AutoCloseable
             directoryLock = temporary;
             return temporary.path();
         }
-        final Path file = Directories.create(context.directory()).resolve("drop-copy.lock");
+        final Path file = Directories.createForData(context.directory()).resolve("drop-copy.lock");
         final FileChannel lock = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         directoryLock = lock;
         if (null == lock.tryLock())

@@ -119,7 +119,7 @@ public final class FixAcceptor implements AutoCloseable
         final Settings settings, final TradingService service, final MarketGateways marketData) throws IOException
     {
         // Sessions are added to a directory that exists.
-        Directories.create(settings.directory);
+        Directories.createForData(settings.directory);
         final Logons logons = new Logons(service.keys()::find, settings.clock);
         final Semaphore commands = new Semaphore(COMMANDS_MAX);
         final Upstream upstream = new Upstream("fix-market-data", marketData);

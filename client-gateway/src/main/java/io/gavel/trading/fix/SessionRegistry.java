@@ -50,7 +50,7 @@ public final class SessionRegistry
         session.check();
         UncheckedIo.run(() ->
         {
-            Directories.create(directory);
+            Directories.createForData(directory);
             versionFile.mark();
             SyncedFiles.replaceSecret(directory.resolve(session.compId + SUFFIX),
                 JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(session));

@@ -74,7 +74,7 @@ final class ColdEvents implements AutoCloseable
 
     private void open() throws IOException
     {
-        Directories.create(context.retention().coldDir());
+        Directories.createForData(context.retention().coldDir());
         directory.scan();
         isOpen = true;
     }

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,6 +37,8 @@ class ColdEventsTest
             cold.poll(() -> 0);
 
             assertEquals(ColdTerm.LENGTH, cold.firstPosition(ColdTerm.LENGTH));
+            assertEquals(
+                "rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(mount.resolve("cold"))));
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.gavel.format;
 
+import com.sun.security.auth.module.UnixSystem;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -39,6 +41,25 @@ public final class Directories
         if (!ownersAlone.containsAll(Files.getPosixFilePermissions(create(dir))))
         {
             Files.setPosixFilePermissions(dir, ownersAlone);
+        }
+        return dir;
+    }
+
+    /**
+     * As {@link #createPrivate}, for a directory that an operator names. If another user owns it, as root owns a
+     * container's volume, only he can close it, and the log says so.
+     */
+    public static Path createForData(final Path dir) throws IOException
+    {
+        final long owner = Integer.toUnsignedLong((int)Files.getAttribute(create(dir), "unix:uid"));
+        if (owner == new UnixSystem().getUid())
+        {
+            return createPrivate(dir);
+        }
+        if (Files.getPosixFilePermissions(dir).contains(PosixFilePermission.OTHERS_EXECUTE))
+        {
+            System.getLogger(Directories.class.getName()).log(System.Logger.Level.WARNING,
+                "every user can enter " + dir + ": have " + Files.getOwner(dir) + ", who owns it, run chmod o= on it");
         }
         return dir;
     }
