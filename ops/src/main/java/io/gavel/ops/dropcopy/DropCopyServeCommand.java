@@ -36,7 +36,7 @@ public final class DropCopyServeCommand extends ServerCommand
     private ConsumerOption consumer;
 
     @Option(names = "--host", defaultValue = "127.0.0.1", paramLabel = "ADDRESS",
-        description = "Address to serve on; use TLS for any but this machine's own (default: ${DEFAULT-VALUE}).")
+        description = "Address to serve on. Any but loopback needs TLS, or --behind-proxy (default: ${DEFAULT-VALUE}).")
     private String host;
 
     @Option(names = "--port", defaultValue = "0", paramLabel = "PORT",
@@ -48,6 +48,9 @@ public final class DropCopyServeCommand extends ServerCommand
 
     @Option(names = "--tls-key", paramLabel = "FILE", description = "Its key: PEM, without a password.")
     private Path key;
+
+    @Option(names = "--behind-proxy", description = "Serve without TLS, as a proxy in front of it ends TLS.")
+    private boolean isBehindProxy;
 
     @Option(names = "--readers", defaultValue = "64", paramLabel = "N",
         description = "Connections at one time (default: ${DEFAULT-VALUE}).")
@@ -74,6 +77,8 @@ public final class DropCopyServeCommand extends ServerCommand
     {
         output.checkValue("--port", port, port >= 0 && port <= PORT_MAX, "0 (any free port) to " + PORT_MAX);
         output.checkRange("--readers", readers, 1, READERS_MAX);
+        output.refuseIf(key == null && !isBehindProxy && !ServerOptions.isLoopback(host, output),
+            ServerOptions.needsTls(host) + ". If a proxy ends TLS, give --behind-proxy");
         final Retention kept = StoreSizeConverter.retention("--records-days", recordsDays, recordsBytes, output);
         final Members members = venue.members(output);
         final DropCopyServer server = launch(members, kept);

@@ -78,6 +78,11 @@ public final class SettingsFile
         settings.port = reader.number("port", PORT_DEFAULT, 0, PORT_MAX);
         settings.proxies = has("proxies") ? addresses("proxies") : Set.of();
         settings.tls = has("tls.keystore") || has("tls.password.file") ? tls() : null;
+        if (settings.tls == null && settings.proxies.isEmpty() && !isLoopback(settings.host))
+        {
+            throw wrong("host", settings.host + " would let passwords cross the network unencrypted: set " +
+                "tls.keystore and tls.password.file. If a proxy ends TLS, name it in proxies");
+        }
         settings.connectionsPerAddress =
             reader.number("connections.per.address", settings.connectionsPerAddress, 1, Port.CONNECTIONS_MAX);
         settings.requestsPerSecond = reader.number("requests.per.second", settings.requestsPerSecond, 1, 1_000_000);
@@ -179,6 +184,18 @@ public final class SettingsFile
         final URI origin = has("factor.origin") ? url("factor.origin") : null;
         final String atFault = key.length() < FactorSettings.KEY_LENGTH_MIN ? "factor.key.file" : "factor.origin";
         return Settings.parsed(() -> new FactorSettings(key, origin), e -> wrong(atFault, e.getMessage()));
+    }
+
+    private boolean isLoopback(final String host)
+    {
+        try
+        {
+            return InetAddress.getByName(host).isLoopbackAddress();
+        }
+        catch (final UnknownHostException e)
+        {
+            throw wrong("host", "expected a name or an address of this machine");
+        }
     }
 
     private SSLContext tls() throws IOException

@@ -95,6 +95,7 @@ class SettingsFileTest
         HOME.api.key=key                | HOME.gateway: a value is missing
         HOME.market.data=localhost:8080 | HOME.market.data: expected http
         HOME.market.data=http://a:65536 | HOME.market.data: expected http
+        host=0.0.0.0                    | host: 0.0.0.0 would let passwords cross the network
         proxies=[::g]                   | proxies: expected addresses
         connections.per.address=0       | connections.per.address: expected a whole number from 1
         HOME.password.file=none         | HOME.password.file: can't read

@@ -7,10 +7,12 @@ import io.gavel.gateway.GatewayContext;
 import io.gavel.trading.fix.FixAcceptor;
 import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.Networks;
-import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Option;
 
+import javax.net.ssl.SSLContext;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -18,7 +20,8 @@ import java.util.List;
 public final class ServerOptions
 {
     @Option(names = "--host", defaultValue = "127.0.0.1", paramLabel = "ADDRESS",
-        description = "Address to serve on; use TLS for any but this machine's own (default: ${DEFAULT-VALUE}).")
+        description = "Address to serve on. Any but loopback needs TLS, --trusted-proxies or --plain-networks " +
+        "(default: ${DEFAULT-VALUE}).")
     private String host;
 
     @Option(names = "--port", defaultValue = "0", paramLabel = "PORT",
@@ -31,10 +34,11 @@ public final class ServerOptions
     @Option(names = "--tls-key", paramLabel = "FILE", description = "Its key: PEM, without a password.")
     private Path key;
 
-    @Option(names = "--plain-too", description = "With --tls-certificate, take HTTP and FIX without TLS as well.")
+    @Option(names = "--plain-too", description = "With a certificate, take HTTP and FIX without TLS as well.")
     private boolean isPlainToo;
 
-    @Option(names = "--tls-self-signed", description = "Serve https beside http, with a self-signed certificate.")
+    @Option(names = "--tls-self-signed",
+        description = "Serve https with a self-signed certificate. On loopback, serve http beside it.")
     private boolean isSelfSigned;
 
     @Option(names = "--tls-dir", paramLabel = "DIR",
@@ -76,11 +80,15 @@ public final class ServerOptions
         {
             throw output.wrongArgument("expected --plain-too together with --tls-certificate");
         }
+        final boolean isLoopback = isLoopback(host, output);
+        final boolean isPlainChosen = !trustedProxies.isEmpty() || !plainNetworks.isEmpty();
+        output.refuseIf(!isLoopback && key == null && !isSelfSigned && !isPlainChosen, needsTls(host) +
+            ". If a proxy ends TLS, name it by --trusted-proxies");
         settings.host = host;
         settings.port = port;
         settings.requestsPerSecond = requests;
         settings.connections = connections;
-        settings.isPlainToo = isPlainToo || isSelfSigned;
+        settings.isPlainToo = isPlainToo || isSelfSigned && isLoopback;
         try
         {
             settings.trustedProxies = new Networks(trustedProxies);
@@ -93,6 +101,26 @@ public final class ServerOptions
         {
             throw output.wrongArgument(e.getMessage());
         }
+    }
+
+    /** Whether only this machine reaches the address of --host. */
+    public static boolean isLoopback(final String host, final Output output)
+    {
+        try
+        {
+            return InetAddress.getByName(host).isLoopbackAddress();
+        }
+        catch (final UnknownHostException e)
+        {
+            throw output.wrongArgument("--host " + host + ": expected a name or an address of this machine");
+        }
+    }
+
+    /** Why a server refuses to serve this address without TLS. */
+    public static String needsTls(final String host)
+    {
+        return "--host " + host + " would let passwords cross the network unencrypted: give --tls-certificate and " +
+            "--tls-key";
     }
 
     /** Reads the files of --tls-certificate and --tls-key; null where neither is given. */
@@ -115,7 +143,7 @@ public final class ServerOptions
     {
         final FixAcceptor.Settings fix = new FixAcceptor.Settings();
         fix.host = host;
-        fix.isPlainToo = isPlainToo || isSelfSigned;
+        fix.isPlainToo = web.isPlainToo;
         fix.tls = web.tls;
         return fix;
     }

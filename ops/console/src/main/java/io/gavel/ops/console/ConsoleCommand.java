@@ -1,5 +1,6 @@
 package io.gavel.ops.console;
 
+import io.gavel.format.Directories;
 import io.gavel.notifier.NotifierSettings;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
@@ -16,7 +17,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -123,13 +123,9 @@ public final class ConsoleCommand extends ServerCommand
         settings.sessionIdle = sessionIdle;
         settings.retention = StoreSizeConverter.retention("--audit-days", auditDays, auditBytes, output);
         cluster.applyTo(settings, output);
-        server.applyTo(settings, Secrets.directory(settings.directory), output);
+        server.applyTo(settings, Directories.createForData(settings.directory), output);
         // Passwords must not be sent without TLS by mistake.
         settings.isPlainToo = false;
-        if (settings.tls == null && !InetAddress.getByName(settings.host).isLoopbackAddress())
-        {
-            output.progress("warning: passwords cross the network unencrypted: give --tls-certificate and --tls-key");
-        }
         return settings;
     }
 }

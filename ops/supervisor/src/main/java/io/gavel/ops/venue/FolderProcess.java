@@ -157,8 +157,10 @@ record FolderProcess(String name, String heap, List<String> command, List<String
     /** Whether its port takes requests without TLS. A console with a certificate never does. */
     boolean servesPlain()
     {
-        return !hasCertificate() ||
-            is(CLIENT_GATEWAY) && (command.contains("--tls-self-signed") || command.contains("--plain-too"));
+        final boolean isSelfSignedHere = command.contains("--tls-self-signed") &&
+            (option("--host") == null || option("--host").matches("127\\..*|localhost|::1"));
+
+        return !hasCertificate() || is(CLIENT_GATEWAY) && (isSelfSignedHere || command.contains("--plain-too"));
     }
 
     private boolean hasCertificate()

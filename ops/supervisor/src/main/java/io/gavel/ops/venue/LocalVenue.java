@@ -187,6 +187,11 @@ public final class LocalVenue implements Supervisor, AutoCloseable
             {
                 options.add("--sdk-port=" + all.sdk());
             }
+            if (!NewVenue.LOOPBACK.equals(host) && authority == null)
+            {
+                // A drill's network lies within this machine.
+                options.add(options.contains("--tls-self-signed") ? "--plain-too" : "--plain-networks=" + host);
+            }
             folder.changeProcesses(each -> each.is(FolderProcess.CLIENT_GATEWAY) ? each.with(options) : each);
         }
         if (context.notifierSettings != null)

@@ -46,7 +46,8 @@ final class LoopbackExit
             {
                 return null;
             }
-            return isGatewayOnLoopback(process) ? process.with(List.of("--host", host)) : process;
+            return isGatewayOnLoopback(process) ?
+                process.without(List.of("--plain-too")).with(List.of("--host", host)) : process;
         });
         Secrets.directory(folder.data());
         Files.write(folder.reloadRequest(), new byte[0]);
