@@ -1,7 +1,12 @@
 package io.gavel.factor;
 
+import io.gavel.crypto.Crypto;
+
 import java.net.URI;
+import java.util.HexFormat;
 import java.util.Locale;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** How a server checks second factors. All its instances need the same key. */
 public final class FactorSettings
@@ -33,6 +38,12 @@ public final class FactorSettings
         }
         this.key = key;
         this.origin = origin == null ? null : URI.create(origin.toString().toLowerCase(Locale.ROOT));
+    }
+
+    /** By which the instances that have this key know each other. It tells nothing of the key. */
+    public String peerToken()
+    {
+        return HexFormat.of().formatHex(Crypto.hmac(key.getBytes(UTF_8)).doFinal("peer".getBytes(UTF_8)));
     }
 
     /** Browsers want a secure page, and a host's name in place of its IP address. */

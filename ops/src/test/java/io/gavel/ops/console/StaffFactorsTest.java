@@ -2,6 +2,7 @@ package io.gavel.ops.console;
 
 import io.gavel.client.GavelClient;
 import io.gavel.client.LogonRefusedException;
+import io.gavel.factor.FactorStore;
 import io.gavel.gateway.page.Oathtool;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.ops.cli.CommandFailure;
@@ -11,12 +12,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -90,6 +93,51 @@ class StaffFactorsTest
         json(removeFirst(olga));
         assertCode("NO_SESSION", olga.get(VIEW));
         venue.logOnBySdk("olga", PASSWORD);
+    }
+
+    @Test
+    void shouldKnowAFactorAtEachConsoleAlsoWhenTheFirstIsDown(@TempDir final Path dir) throws IOException
+    {
+        final Path peers = Files.writeString(dir.resolve("consoles.txt"), "");
+        venue.restart(settings -> settings.factorPeers = peers);
+        final Console.Settings settings = venue.settings(5);
+        settings.factorPeers = peers;
+        try (Console second = new Console(settings))
+        {
+            Files.writeString(peers, venue.console.url() + "\n" + second.url());
+            enrol(new Visitor(venue.console).logOn("olga"));
+            assertCode("WRONG_FACTOR", prove(waiting(second)));
+            assertCode("NOT_PERMITTED", new Visitor(second).post(FactorPeers.PATH, Map.of("name", "olga")));
+            venue.console.close();
+
+            venue.now = venue.now.plusSeconds(60);
+            json(prove(waiting(second)));
+
+            // One that has missed all this learns that the code is used.
+            final Console.Settings blank = venue.settings(6);
+            blank.factorPeers = peers;
+            venue.console = new Console(blank);
+            assertCode("WRONG_FACTOR", prove(waiting(venue.console)));
+            venue.now = venue.now.plusSeconds(60);
+            json(prove(waiting(venue.console)));
+        }
+    }
+
+    @Test
+    void shouldKeepOnlyTheNewestCopyOfAPersonsFactors()
+    {
+        final Console.Settings settings = venue.settings(4);
+        final FactorTable table = new FactorTable(settings);
+        final FactorTable.Copy old = new FactorTable.Copy("olga", 10, new FactorStore.Row(50, 7, "stolen"));
+        final FactorTable.Copy afterReset = new FactorTable.Copy("olga", 20, new FactorStore.Row(2, 8, "new"));
+
+        List.of(old, afterReset, old, new FactorTable.Copy("olga", 20, new FactorStore.Row(1, 8, "older")))
+            .forEach(table::merge);
+        assertEquals(afterReset, table.copy("olga"));
+        assertEquals(8, table.enrolmentInUse("olga"));
+
+        List.of(new FactorTable.Copy("olga", 30, FactorStore.Row.NONE), afterReset).forEach(table::merge);
+        assertEquals(0, table.enrolmentInUse("olga"));
     }
 
     @Test

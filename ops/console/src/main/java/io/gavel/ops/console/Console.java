@@ -99,6 +99,8 @@ public final class Console implements Monitored, AutoCloseable
         public FactorSettings factors;
         /** The JDBC URL of PostgreSQL for the second factors; null for a file in the directory. */
         public String factorDatabase;
+        /** The file that lists the consoles with which it shares second factors; null for none. */
+        public Path factorPeers;
         InstantSource clock = InstantSource.system();
         Supplier<GavelClient.Context> logons = () -> new GavelClient.Context().members(venue.members());
         Function<ArchiveCredentials, PastEvents> events =

@@ -127,6 +127,8 @@ final class ConsoleRoutes implements Dialect
         if (factors != null)
         {
             routes.post("/api/factors/{step}", context -> answer(context, () -> takeFactorStep(context)));
+            routes.post(FactorPeers.PATH, context ->
+                answer(context, () -> factors.peers.answer(context.header("Authorization"), requests.body(context))));
         }
         List.of("css", "js").forEach(type -> routes.get("/factors." + type, context -> context
             .contentType(TYPES.get(type)).result(Resources.bytes(Console.class, "/io/gavel/factor/factors." + type))));

@@ -25,6 +25,7 @@ final class Enrolments
     private final Sessions sessions;
     private final AuditTrail audit;
     private final FactorTable table;
+    private final FactorPeers peers;
 
     Enrolments(final Console.Settings settings, final OwnLogon console, final Sessions sessions, final AuditTrail audit)
     {
@@ -32,6 +33,7 @@ final class Enrolments
         this.sessions = sessions;
         this.audit = audit;
         table = new FactorTable(settings);
+        peers = new FactorPeers(settings);
     }
 
     /** For when the venue can't say. 0 where he has none. */
@@ -48,6 +50,7 @@ final class Enrolments
      */
     StaffLogon agreed(final StaffLogon logon, final BooleanSupplier isHimself)
     {
+        peers.share(logon.name());
         final FactorTable.Taken taken = table.taken(logon.name()).orElse(null);
         if (taken == null)
         {
@@ -80,6 +83,7 @@ final class Enrolments
     {
         table.noteTaken(name, new FactorTable.Taken(enrolment, epochs().id(report.eventSeq())));
         table.keepOnly(name, enrolment);
+        peers.share(name);
     }
 
     /**
@@ -95,6 +99,7 @@ final class Enrolments
             @Override
             public Row read(final String owner)
             {
+                peers.share(owner);
                 return table.read(owner, enrolment);
             }
 
@@ -110,10 +115,13 @@ final class Enrolments
             {
                 if (next.enrolment() == enrolment)
                 {
-                    return table.replace(owner, next);
+                    final boolean isReplaced = table.replace(owner, next);
+                    peers.share(owner);
+                    return isReplaced;
                 }
                 // The old row's version decides a race with another request.
-                if (enrolment != 0 && !table.replace(owner, new Row(next.version(), enrolment, read(owner).state())))
+                if (enrolment != 0 &&
+                    !table.replace(owner, new Row(next.version(), enrolment, table.read(owner, enrolment).state())))
                 {
                     return false;
                 }

@@ -25,9 +25,14 @@ final class FactorOptions
         description = "PostgreSQL, where several consoles share the second factors (default: a file in --data).")
     private String database;
 
+    @Option(names = "--factor-peers", paramLabel = "FILE",
+        description = "The other consoles' https addresses, one on a line. They need the same key, and keep copies " +
+        "of each other's second factors.")
+    private Path peers;
+
     void applyTo(final Console.Settings settings)
     {
-        if (keyFile == null && origin == null && database == null)
+        if (keyFile == null && origin == null && database == null && peers == null)
         {
             return;
         }
@@ -42,6 +47,7 @@ final class FactorOptions
         final String key = new String(Secrets.fromFile(keyFile)).strip();
         settings.factors = Settings.parsed(() -> new FactorSettings(key, origin), e -> wrong(e.getMessage()));
         settings.factorDatabase = database;
+        settings.factorPeers = peers;
     }
 
     private static CommandFailure wrong(final String why)

@@ -23,6 +23,8 @@ final class FactorRoutes
     private static final Duration WAIT_MAX = Duration.ofMinutes(10);
     private static final String ACTION = "Second factor";
 
+    final FactorPeers peers;
+
     private final Map<String, Waiting> waitingByToken = RecentMap.of(WAITING_MAX);
     private final Sessions sessions;
     private final AuditTrail audit;
@@ -37,6 +39,7 @@ final class FactorRoutes
     {
         this.sessions = sessions;
         this.audit = audit;
+        peers = new FactorPeers(settings);
         logons = new FactorLogons(settings, own, sessions, audit);
         factors = new Factors("Gavel console", settings.factors, settings.clock);
     }

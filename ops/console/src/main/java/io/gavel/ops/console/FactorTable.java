@@ -21,11 +21,19 @@ final class FactorTable
 {
     private static final System.Logger LOGGER = System.getLogger(FactorTable.class.getName());
     private static final String OF_NAME = " FROM factors WHERE owner = ? || ' ' || enrolment";
+    private static final String KEEP_ONLY = "DELETE" + OF_NAME + " AND enrolment <> ?";
+    private static final String NOTE_TAKEN = "INSERT INTO taken VALUES (?, ?, ?) ON CONFLICT (name) DO UPDATE " +
+        "SET enrolment = excluded.enrolment, event_id = excluded.event_id";
 
     private final Schema schema;
 
     /** The enrolment that the venue last took for a person, and the id of the event that said so. */
     record Taken(long enrolment, long eventId)
+    {
+    }
+
+    /** What consoles tell each other of a person. The event's id is 0 where the teller knows nothing of him. */
+    record Copy(String name, long eventId, FactorStore.Row row)
     {
     }
 
@@ -70,9 +78,7 @@ final class FactorTable
 
     void noteTaken(final String name, final Taken taken)
     {
-        run(connection -> Sql.update(connection, "INSERT INTO taken VALUES (?, ?, ?) ON CONFLICT (name) DO UPDATE " +
-            "SET enrolment = excluded.enrolment, event_id = excluded.event_id",
-            List.of(name, taken.enrolment, taken.eventId)));
+        run(connection -> Sql.update(connection, NOTE_TAKEN, List.of(name, taken.enrolment, taken.eventId)));
     }
 
     /** Empty where that enrolment's row is gone, or was written by release 0.4.0. */
@@ -83,6 +89,43 @@ final class FactorTable
             "WHERE name = ?", List.of(name))).stream().findAny();
     }
 
+    /** The enrolment that the venue last took for him. */
+    Copy copy(final String name)
+    {
+        return run(connection -> Sql.list(connection, row -> new Copy(name, row.getLong(1),
+            new FactorStore.Row(row.getLong(2), row.getLong(3), row.getString(4))),
+            "SELECT event_id, COALESCE(version, 0), taken.enrolment, COALESCE(state, '') FROM taken " +
+            "LEFT JOIN factors ON owner = name || ' ' || taken.enrolment " +
+            "WHERE name = ? AND (owner IS NOT NULL OR taken.enrolment = 0)", List.of(name))).stream().findAny()
+            .orElse(new Copy(name, 0, FactorStore.Row.NONE));
+    }
+
+    /** Takes what is newer in another console's copy: a later enrolment, or a later version of the same one. */
+    void merge(final Copy copy)
+    {
+        if (copy.eventId == 0)
+        {
+            return;
+        }
+        final long enrolment = copy.row.enrolment();
+        run(connection ->
+        {
+            connection.setAutoCommit(false);
+            final int later = Sql.update(connection, NOTE_TAKEN + " WHERE taken.event_id < excluded.event_id",
+                List.of(copy.name, enrolment, copy.eventId));
+            if (later == 1)
+            {
+                Sql.update(connection, KEEP_ONLY, List.of(copy.name, enrolment));
+            }
+            Sql.update(connection, "INSERT INTO factors SELECT name || ' ' || enrolment, ?, enrolment, ? FROM taken " +
+                "WHERE name = ? AND enrolment = ? AND enrolment <> 0 ON CONFLICT (owner) DO UPDATE " +
+                "SET version = excluded.version, state = excluded.state WHERE factors.version < excluded.version",
+                List.of(copy.row.version(), copy.row.state(), copy.name, enrolment));
+            connection.commit();
+            return later;
+        });
+    }
+
     void delete(final String name, final long enrolment)
     {
         run(connection -> Sql.update(connection, "DELETE" + OF_NAME + " AND enrolment = ?", List.of(name, enrolment)));
@@ -90,7 +133,7 @@ final class FactorTable
 
     void keepOnly(final String name, final long enrolment)
     {
-        run(connection -> Sql.update(connection, "DELETE" + OF_NAME + " AND enrolment <> ?", List.of(name, enrolment)));
+        run(connection -> Sql.update(connection, KEEP_ONLY, List.of(name, enrolment)));
     }
 
     // Logons are rare, so each statement has its own connection.
