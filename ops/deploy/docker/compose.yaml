@@ -90,6 +90,7 @@ services:
       DOOR_PASSWORD: ${DOOR_PASSWORD:-}
       MASTER_KEY: ${MASTER_KEY:-}
       FOLLOWER_KEY: ${GAVEL_FOLLOWER_KEY:-}
+      NODE_KEY: ${NODE_KEY:-}
     entrypoint:
       - bash
       - -ec
@@ -109,8 +110,12 @@ services:
         keep door/door.password "$$DOOR_PASSWORD" openssl rand -hex 32
         keep master/key "$$MASTER_KEY" openssl rand -hex 32
         keep follower/key "$$FOLLOWER_KEY" openssl rand -hex 32
+        # Nodes that run without a key of their own would not know one that restarts with a new key.
+        if [ -n "$$NODE_KEY" ] || [ ! -e node/verifier ]; then keep node/key "$$NODE_KEY" openssl rand -hex 32; fi
         keep node/verifier "$$OPERATOR_VERIFIER" verifier
-        put node/keys "gavel.operator.verifier=$$(<node/verifier)"$$'\n'"gavel.follower.key=$$(<follower/key)"
+        keys="gavel.operator.verifier=$$(<node/verifier)"$$'\n'"gavel.follower.key=$$(<follower/key)"
+        [ ! -e node/key ] || keys+=$$'\n'"gavel.node.key=$$(<node/key)"
+        put node/keys "$$keys"
     volumes:
       - secret-operator:/secrets/operator
       - secret-door:/secrets/door

@@ -10,7 +10,7 @@ storageClass: ""
 shards: 1
 
 secrets:
-  # A Secret with operator.password, operator.verifier, follower.key, gateway.password and master.key.
+  # A Secret with operator.password, operator.verifier, node.key, follower.key, gateway.password and master.key.
   # Without one, the first install makes RELEASE-secrets.
   existing: ""
   # A Secret with the key pgpass, in the form of ~/.pgpass, for the pods that use a database.
@@ -95,8 +95,8 @@ clientGateways:
   tlsSecret: ""
   # The names and addresses by which clients come, for the certificate of the venue's own authority.
   hosts: []
-  # Serves without TLS on the same ports too. Without that, status and the console don't watch the client gateways.
-  plainToo: true
+  # Serves without TLS on the same ports too, for a proxy that ends TLS.
+  plainToo: false
   service: {type: ClusterIP, annotations: {}}
   # ClientIP keeps a client at one gateway. If empty it is that, but None for a LoadBalancer: AWS and Oracle refuse it.
   sessionAffinity: ""

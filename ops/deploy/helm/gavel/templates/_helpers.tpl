@@ -79,10 +79,12 @@ podSelector: {matchLabels: { {{- include "gavel.labels" . -}} }}
 {{- define "gavel.venue" -}}
 gavel.members={{ include "gavel.members" . }}
 gavel.gateway.url=http://{{ .Release.Name }}-market-data:8080/
-{{- if .Values.clientGateways.plainToo }}
+{{- /* A certificate from elsewhere need not name the pods. */}}
+{{- if or .Values.clientGateways.plainToo (not .Values.clientGateways.tlsSecret) }}
+{{- $scheme := ternary "http" "https" .Values.clientGateways.plainToo }}
 {{- $urls := list }}
 {{- range .Values.clientGateways.groups }}
-{{- $urls = append $urls (printf "http://%s-gateway-%s-0.%s-gateway-pods:8091/" $.Release.Name .name $.Release.Name) }}
+{{- $urls = append $urls (printf "%s://%s-gateway-%s-0.%s-gateway-pods.%s.svc:8091/" $scheme $.Release.Name .name $.Release.Name $.Release.Namespace) }}
 {{- end }}
 gavel.client.gateway.url={{ first $urls }}
 gavel.client.gateway.other.urls={{ rest $urls | join "," }}
@@ -272,6 +274,11 @@ spec:
               name: {{ $secret }}
               optional: {{ eq $kind "optionalSecrets" }}
               items: [{{ range $path, $key := $files }}{key: {{ $key }}, path: {{ $path }}}, {{ end }}]
+          {{- end }}
+          {{- if and (has .component (list "cli" "console")) (not $root.Values.clientGateways.tlsSecret) }}
+          - secret:
+              name: {{ $root.Release.Name }}-gateway-tls
+              items: [{key: ca.crt, path: certificates.pem}]
           {{- end }}
     {{- end }}
     {{- range $path, $name := $mounts }}

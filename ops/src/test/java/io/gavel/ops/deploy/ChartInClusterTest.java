@@ -68,6 +68,7 @@ class ChartInClusterTest
     {
         assertSucceeds(helm("install", "--wait", "--wait-for-jobs"));
         final JsonNode secrets = secret("secrets");
+        assertTrue(secrets.has("node.key"));
         final JsonNode certificate = secret("gateway-tls");
         final JsonNode market = uid("/apis/batch/v1/namespaces/exchange/jobs/venue-market");
         // The two traders are in different groups, so one order is forwarded.

@@ -101,13 +101,23 @@ class ChartTest
             "node", "follower.key follower.key.previous node.key node.key.accepted operator.verifier",
             "market-data", "follower.key",
             "client-gateway", "gateway.password master.key master.key.previous pgpass v-gateway-tls",
-            "console", "follower.key pgpass v-console-tls",
+            "console", "ca.crt follower.key pgpass v-console-tls",
             "reporter", "follower.key pgpass",
             "backup", "operator.password",
-            "cli", "operator.password pgpass",
+            "cli", "ca.crt operator.password pgpass",
             "setup", "gateway.password operator.password",
             "market", "operator.password traders",
             "secrets", ""), secrets);
+    }
+
+    @Test
+    void shouldServeAndWatchClientGatewaysOnlyByTls() throws IOException, InterruptedException
+    {
+        final Map<String, JsonNode> objects = render("shards=1");
+
+        assertFalse(objects.get("StatefulSet v-gateway-main").toString().contains("--plain-too"));
+        assertTrue(objects.get("ConfigMap v-files").path("data").path(VenueFile.NAME).asString()
+            .contains("gavel.client.gateway.url=https://"));
     }
 
     @Test

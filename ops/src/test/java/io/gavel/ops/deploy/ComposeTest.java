@@ -86,9 +86,12 @@ class ComposeTest
                 start("secrets", "service_completed_successfully");
             }
 
-            assertEquals(List.of("door\n", key + "\n", "master\n",
-                "gavel.operator.verifier=" + verifier + "\ngavel.follower.key=" + key + "\n", verifier + "\n",
-                "changed\n"), List.copyOf(secrets().values()));
+            final List<String> secrets = List.copyOf(secrets().values());
+            final String nodeKey = secrets.get(3);
+            assertTrue(nodeKey.matches("\\p{XDigit}{64}\n"), nodeKey);
+            assertEquals(List.of("door\n", key + "\n", "master\n", nodeKey,
+                "gavel.operator.verifier=" + verifier + "\ngavel.follower.key=" + key + "\ngavel.node.key=" + nodeKey,
+                verifier + "\n", "changed\n"), secrets);
         }
     }
 
