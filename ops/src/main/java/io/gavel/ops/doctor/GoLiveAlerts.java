@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,9 +35,16 @@ record GoLiveAlerts(URI prometheus, Sample venue, List<HostPlan> hosts)
 
     Finding finding() throws InterruptedException
     {
+        final Path written = hosts.isEmpty() ? null : hosts.getFirst().monitoring();
         if (prometheus == null)
         {
-            return Finding.unseen(CHECK, "no Prometheus was named", String.join("\n",
+            return Finding.unseen(CHECK, "no Prometheus was named", written != null ? String.join("\n",
+                "1. Copy " + written + " to a machine that is none of the hosts. If it has gavel0.conf, start those " +
+                "tunnels there.",
+                "2. Add alerts.yml and alertmanager.yml from " + FILES + " of Gavel's own folder.",
+                "3. Put your mail server, pager or webhook into alertmanager.yml.",
+                "4. Run Prometheus and Alertmanager there (Debian: prometheus, prometheus-alertmanager).",
+                "5. Give this command --prometheus http://HOST:9090") : String.join("\n",
                 "1. Gavel's own folder has prometheus.yml, alerts.yml and alertmanager.yml in " + FILES +
                 ". Copy them to a machine that is none of the hosts.",
                 "2. Put these targets into prometheus.yml: " + String.join(", ", targets()),
@@ -62,7 +70,7 @@ record GoLiveAlerts(URI prometheus, Sample venue, List<HostPlan> hosts)
                 "1. Start those processes, if they are down.",
                 "2. Add each that is missing to the targets of the job gavel in prometheus.yml, under a label venue, " +
                 "and restart Prometheus.",
-                "3. If it is no node: " + METRICS_MEND));
+                "3. If it serves its metrics on 127.0.0.1: " + METRICS_MEND));
         }
         return alertmanager();
     }

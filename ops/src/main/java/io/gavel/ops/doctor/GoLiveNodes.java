@@ -6,6 +6,7 @@ import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.watch.Consumers;
 import io.gavel.ops.watch.OldCallers;
 import io.gavel.ops.watch.Sample;
+import io.gavel.trading.keys.Networks;
 import io.gavel.venue.Members;
 import tools.jackson.databind.JsonNode;
 
@@ -34,19 +35,19 @@ record GoLiveNodes(Sample venue)
         {
             final String seen = silent.isEmpty() ? "no node leads" : "no answer from " + String.join(", ", silent);
             findings.add(new Finding("nodes", Finding.Level.PROBLEM, seen, START));
-            Stream.of("rules", "sync", "disks", "heaps", "lease")
+            Stream.of("network", "rules", "sync", "disks", "heaps", "lease")
                 .forEach(check -> findings.add(Finding.unseen(check, "this needs every node, and a leader", "")));
             return findings;
         }
-        findings.addAll(List.of(Finding.ok("nodes", "all answer, and one leads"), rules(), sync(), disks(), heaps(),
-            lease()));
+        findings.addAll(List.of(Finding.ok("nodes", "all answer, and one leads"), network(), rules(), sync(), disks(),
+            heaps(), lease()));
         return findings;
     }
 
     private Finding machines()
     {
-        final String mend = "write a venue for three machines by ./gavel init DIR --hosts HOST1,HOST2,HOST3, or move " +
-            "this one to them by ./gavel members, as docs/operating/members.md says";
+        final String mend = "write a venue for three machines by ./gavel init DIR --hosts HOST1,HOST2,HOST3 --backup " +
+            "DIR, or move this one to them by ./gavel members, as docs/operating/members.md says";
         for (final Sample cluster : venue.clusters())
         {
             final List<Members.Node> nodes = cluster.status().members().nodes();
@@ -69,6 +70,25 @@ record GoLiveNodes(Sample venue)
             }
         }
         return Finding.ok("machines", "each node has an address of its own, and none is on loopback");
+    }
+
+    private Finding network()
+    {
+        final List<String> open = venue.clusters().stream()
+            .flatMap(cluster -> cluster.status().members().nodes().stream()).map(Members.Node::host)
+            .filter(host -> !isPrivate(new InetSocketAddress(host, 0).getAddress())).distinct().toList();
+
+        return open.isEmpty() ? Finding.ok("network", "the nodes listen only on addresses of a private network") :
+            new Finding("network", Finding.Level.PROBLEM, "nodes listen on the public addresses of " +
+            String.join(", ", open) + ", and obey whoever reaches them", "move them into a private network or into " +
+            "tunnels by ./gavel members replace, or write a new venue by ./gavel init --hosts, which has tunnels");
+    }
+
+    /** Of RFC 1918, or of RFC 6598, from which overlay networks take theirs. */
+    static boolean isPrivate(final InetAddress address)
+    {
+        return address != null && (address.isLoopbackAddress() || address.isSiteLocalAddress() ||
+            new Networks(List.of("100.64.0.0/10", "fc00::/7")).test(address));
     }
 
     private Finding rules()

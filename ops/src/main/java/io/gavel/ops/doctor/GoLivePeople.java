@@ -109,7 +109,7 @@ record GoLivePeople(GavelClient client, List<HostPlan> hosts)
         {
             steps.add("Have " + (unenrolled.isEmpty() ? "each person" : String.join(", ", unenrolled)) + " log on to " +
                 "the console" + consoleAddress() + ", and add a factor under Second factors." +
-                (lacksConsole ? "" : " If that link is missing, " + consoleOptions()));
+                (lacksConsole || isDemanded ? "" : " If that link is missing, " + consoleOptions()));
         }
         if (!isDemanded)
         {
@@ -135,7 +135,7 @@ record GoLivePeople(GavelClient client, List<HostPlan> hosts)
             "--role MARKET_DATA_READER --new-password-file console.password",
             "./gavel staff logon console CONSOLE" + WHY,
             "Then " + consoleOptions() + ". Only this console will let people in with their factors. While its host " +
-            "is down, use the emergency logon at another console, or give all consoles one database as " +
+            "is down, use the emergency logon at another console, or let the consoles share them as " +
             "docs/operating/second-factor.md says.");
     }
 

@@ -40,7 +40,7 @@ class HostNetworkTest
         Prerequisites.requireProgram("wg-quick", "wireguard-tools");
         Prerequisites.requireProgram("wireguard-go", "wireguard-go");
         Prerequisites.requireRight(Files.exists(Path.of("/dev/net/tun")), "tunnels need /dev/net/tun");
-        final Run init = Run.of("init", dir.resolve("venue").toString(), "--hosts=gone,b,10.5.0.3", "--wireguard");
+        final Run init = Run.of("init", dir.resolve("venue").toString(), "--hosts=gone,b,10.5.0.3", "--no-backup");
         assertEquals(0, init.status(), init.err());
 
         assertPasses("tunnels.sh");

@@ -6,6 +6,7 @@ import io.gavel.format.UncheckedIo;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.Run;
 import io.gavel.ops.action.KeyChanges;
+import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.venue.FreePorts;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.process.Jvm;
@@ -14,16 +15,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import static org.awaitility.Awaitility.await;
@@ -60,7 +63,7 @@ class GoLiveTest
     @Test
     void shouldPassNothingThatItCannotSee() throws IOException
     {
-        init("--hosts 127.0.0.1,127.0.0.2,127.0.0.3");
+        init("--hosts 127.0.0.1,127.0.0.2,127.0.0.3 --no-backup");
 
         final Run run = run("doctor --go-live --json");
 
@@ -78,15 +81,24 @@ class GoLiveTest
         init("--hosts 127.0.0.1 --backup " + home.resolve("backup"));
         up();
         await().atMost(PATIENCE).untilAsserted(() -> assertEquals(List.of("machines", "backup's key", "rehearsal",
-            "TLS", "alerts", "sample traders", "second factors", "two people"), misses()));
+            "alerts", "second factors", "two people"), misses()));
 
         rehearse();
-        serveOnlyTls();
+        assertFalse(Files.exists(host.resolve("secrets/operator.password")) ||
+            Files.exists(host.resolve("secrets/sealed.password")));
+        takeOutASampleTrader();
+        reachTheGatewayByTls();
         watch();
-        follow("sample traders");
         setUpStaff();
 
         await().atMost(PATIENCE).untilAsserted(() -> assertEquals(List.of("machines"), misses()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10.77.0.1, true", "192.168.1.1, true", "100.100.0.1, true", "192.0.2.1, false", "100.128.0.1, false"})
+    void shouldTellAPrivateAddressFromAPublicOne(final String address, final boolean isPrivate)
+    {
+        assertEquals(isPrivate, GoLiveNodes.isPrivate(InetAddress.ofLiteral(address)));
     }
 
     private void rehearse() throws IOException
@@ -107,37 +119,34 @@ class GoLiveTest
         assertFalse(Files.exists(home.resolve("scratch")));
     }
 
-    /** The tools must still reach the client gateway then. */
-    private void serveOnlyTls() throws IOException, InterruptedException
+    private void takeOutASampleTrader() throws IOException
     {
-        final Path list = host.resolve("processes.yaml");
-        Files.writeString(list, Files.readString(list).replace(" --plain-too", ""));
-        Files.createFile(host.resolve("data/processes.reload"));
+        ok("apply " + folder.resolve("market.yaml"));
+        ok("apply " + Files.writeString(folder.resolve("sample.yaml"), "participants: [{name: alice}]\n" +
+            "accounts: [{name: alice}]\nopeningBalances: [{account: alice, asset: USD, amount: 5}]"));
+        assertTrue(misses().contains("sample traders"));
+        follow("sample traders");
+    }
 
-        // The check passes only once the new gateway has taken the old one's place.
-        await().atMost(PATIENCE).until(() -> !misses().contains("TLS"));
+    private void reachTheGatewayByTls() throws IOException, InterruptedException
+    {
         await().atMost(PATIENCE).untilAsserted(() ->
         {
             final String status = ok("status");
             assertTrue(status.contains("READY at https://") && !status.contains("does not answer"), status);
         });
-        ok("key new --for alice");
+        ok("key new --for house");
         assertTrue(KeyChanges.sealingKey(VenueFile.read(host.resolve(VenueFile.NAME))).isPresent());
     }
 
     private void watch() throws IOException
     {
-        final List<String> targets = Pattern.compile("127\\.0\\.0\\.1:\\d+")
-            .matcher(finding("alerts").path("mend").asString()).results().map(each -> "'" + each.group() + "'")
-            .toList();
-        assertEquals(6, targets.size(), "expected a node, two gateways, the console, the reporter and the backup");
         final int web = FreePorts.blocks(1);
         final int receiver = FreePorts.blocks(1);
         Files.copy(MONITORING.resolve("alerts.yml"), home.resolve("alerts.yml"));
         final Path config = Files.writeString(home.resolve("prometheus.yml"),
-            Files.readString(MONITORING.resolve("prometheus.yml")).replace("5s", "1s")
-            .replace("localhost:9093", "127.0.0.1:" + receiver)
-            .replaceAll("targets: \\[\"10.*", "targets: " + targets));
+            Files.readString(folder.resolve("monitoring/prometheus.yml")).replace("5s", "1s")
+            .replace("localhost:9093", "127.0.0.1:" + receiver));
         start("prometheus", "--config.file=" + config, "--web.listen-address=127.0.0.1:" + web,
             "--storage.tsdb.path=" + home.resolve("series"));
         prometheusOption = " --prometheus http://127.0.0.1:" + web;
@@ -163,21 +172,22 @@ class GoLiveTest
         final Path file = Files.writeString(home.resolve("password"), PASSWORD);
         final List<String> people = List.of("olga", "otto", "oona");
         people.forEach(name -> ok("participant add " + name + " --role OPERATOR --new-password-file " + file));
-        ok("participant add sealed --role OPERATOR --new-password-file " + file);
-        ok("participant add console --role MARKET_DATA_READER --new-password-file " + file);
-        commandsOf("second factors").stream().filter(line -> line.startsWith("staff logon")).forEach(this::ok);
-        for (final String name : people.subList(0, 2))
-        {
-            run("staff two-person on --why test --participant " + name + " --password-file " + file);
-        }
-        ok("staff demand on --why test");
+        assertTrue(run("staff list --participant olga --password-file " + file).err().contains("refused the logon"));
         assertTrue(finding("second factors").path("mend").asString().startsWith("1. Have olga, otto, oona log on"));
 
         try (GavelClient console = GavelClient.connect(new GavelClient.Context()
-            .members("127.0.0.1:" + (port + 10)).participant("console").password(PASSWORD.toCharArray())))
+            .members("127.0.0.1:" + (port + 10)).participant("console").connectionId(5)
+            .password(Secrets.fromFile(host.resolve("secrets/console.password")))))
         {
             final StaffDesk desk = console.operator().because("test").staff();
             people.forEach(name -> desk.setFactor(desk.find(name).join().orElseThrow().participantId(), 0, 7).join());
+            for (final String name : people.subList(0, 2))
+            {
+                final String pass = "the-temporary-pass-of-" + name;
+                desk.grantPass(desk.find(name).join().orElseThrow(), pass.toCharArray(), PATIENCE).join();
+                Files.writeString(file, pass);
+                run("staff two-person on --why test --participant " + name + " --password-file " + file);
+            }
         }
     }
 

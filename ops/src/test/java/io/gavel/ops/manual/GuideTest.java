@@ -110,6 +110,8 @@ class GuideTest
     void shouldGoLiveOnThreeHostsAndLoseThem() throws Exception
     {
         Prerequisites.requireProgram("nft", "nftables");
+        Prerequisites.requireProgram("wg-quick", "wireguard-tools");
+        Prerequisites.requireProgram("wireguard-go", "wireguard-go");
         Prerequisites.requireProgram("prometheus", "prometheus");
         Prerequisites.requireProgram("prometheus-alertmanager", "prometheus-alertmanager");
         Prerequisites.requireProgram("oathtool", "oathtool");
@@ -121,7 +123,7 @@ class GuideTest
             follow(reader, "guide/three-hosts.md");
 
             reader.open("guide/going-live.md");
-            reader.followUntil("./gavel staff demand");
+            reader.followUntil("export OLGA");
             getPasses(reader, "olga", "otto", "oona");
             reader.finishPage();
             follow(reader, "guide/daily-work.md");

@@ -214,7 +214,7 @@ final class Reader implements AutoCloseable
                 Run.connected(connector, caller, Run.words(replaced(command).substring("./gavel ".length())));
             return run.status() == 0 ? run.out() : run.out() + run.err();
         }
-        if (command.matches("(cd|export) [^&;]*"))
+        if (command.matches("(cd|export) [^&;]*|export \\w+=\"[^\"]*\""))
         {
             settings.append(replaced(command)).append(" || exit\n");
         }

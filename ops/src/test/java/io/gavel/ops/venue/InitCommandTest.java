@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -56,14 +57,14 @@ class InitCommandTest
         final Path all = folder.resolve("venue");
         final int groups = Run.of("plan", "--orders-per-day=1e9", "--json").json().path("gatewayGroups").asInt();
 
-        assertEquals(0, Run.of("init", all.toString(), "--hosts=a,b,c", "--orders-per-day=1e9").status());
+        assertEquals(
+            0, Run.of("init", all.toString(), "--hosts=a,b,c", "--no-backup", "--orders-per-day=1e9").status());
 
         final Path own = all.resolve("b");
         final List<FolderProcess> gateways = FolderProcess.read(own.resolve(VenueFolder.PROCESSES)).stream()
             .filter(each -> each.is(FolderProcess.CLIENT_GATEWAY)).toList();
         assertTrue(groups > 1 && groups == gateways.size(), gateways::toString);
         final GroupsFile file = new GroupsFile(own.resolve(gateways.get(0).option("--groups")), "http", any -> {});
-        final String market = Files.readString(all.resolve("a").resolve(VenueFolder.MARKET));
         for (int id = 0; id < groups; id++)
         {
             final FolderProcess gateway = gateways.get(id);
@@ -71,7 +72,7 @@ class InitCommandTest
             assertEquals(ParticipantSet.parse(gateway.option("--serves")), group.participants());
             assertEquals(3, group.addressesFor(id).size());
             assertTrue(group.addressesFor(id).contains(URI.create("https://" + gateway.address("--port"))));
-            assertTrue(market.contains("{name: " + gateway.option("--participant") + ", role: GATEWAY}"));
+            assertEquals("secrets/" + gateway.option("--participant") + ".password", gateway.option("--password-file"));
             assertTrue(Files.exists(own.resolve(gateway.option("--password-file"))));
         }
         assertEquals(groups - 1, VenueFile.read(own.resolve(VenueFile.NAME)).otherGroups().size());
@@ -86,7 +87,7 @@ class InitCommandTest
     void shouldWriteAFolderForEachMachine() throws IOException
     {
         final List<String> hosts = List.of("127.0.0.1", "127.0.0.2", "127.0.0.3");
-        final Run run = Run.of("init", folder.toString(), "--hosts", String.join(",", hosts),
+        final Run run = Run.of("init", folder.toString(), "--hosts", String.join(",", hosts), "--no-backup",
             "--orders-per-day", "1e9", "--users", "10000", "--keep", "30d");
         assertEquals(0, run.status(), run.err());
 
@@ -101,7 +102,7 @@ class InitCommandTest
                 Run.parse(process.command().toArray(String[]::new));
             }
             assertEquals("3328m", FolderProcess.read(machine.resolve(VenueFolder.PROCESSES)).get(0).heap());
-            assertEquals(id == 0, Files.exists(machine.resolve(VenueFolder.MARKET)));
+            assertFalse(Files.exists(machine.resolve(VenueFolder.MARKET)));
             assertEquals(-1, Files.mismatch(
                 machine.resolve("secrets/master.key"), folder.resolve(hosts.get(0)).resolve("secrets/master.key")));
             assertEquals(1, Files.readAllLines(machine.resolve(VenueFolder.CERTIFICATES)).stream()
@@ -112,11 +113,41 @@ class InitCommandTest
             for (final Path file : files.filter(Files::isRegularFile).toList())
             {
                 assertTrue(Secrets.isPrivate(file) ||
-                    file.getFileName().toString().matches(".*\\.(yaml|pem|txt)|gateway.properties"), file.toString());
+                    file.getFileName().toString().matches(".*\\.(ya?ml|pem|txt)|gateway.properties"), file.toString());
             }
         }
         assertTrue(Run.of("up", folder.toString()).err().contains("name one machine's folder"));
         assertTrue(Run.of("init", folder.resolve(hosts.get(0)).toString()).err().contains("is a venue already"));
+    }
+
+    @Test
+    void shouldWriteHostsThatAreSafeWithoutAFlag(@TempDir final Path backup) throws IOException
+    {
+        final Run run = Run.of("init", folder.toString(), "--hosts=a,b,c", "--backup=" + backup);
+        assertEquals(0, run.status(), run.err());
+
+        final VenueFolder host = new VenueFolder(folder.resolve("b"));
+        assertEquals("10.77.0.2", settings("b/node1.properties").node().host());
+        assertTrue(host.processes().stream().filter(each -> each.url() != null).noneMatch(FolderProcess::servesPlain));
+        assertEquals(List.of("https://a:8070/", "https://c:8070/"),
+            Files.readAllLines(folder.resolve("b/consoles.txt")).subList(1, 3));
+        assertFalse(Files.readString(folder.resolve(VenueFolder.MARKET)).contains("amount"));
+        assertEquals(Set.of(VenueFile.OPERATOR), VenueFile.read(folder.resolve(VenueFile.NAME)).passwords().keySet());
+        assertEquals(18, Files.readString(folder.resolve("monitoring/prometheus.yml")).split("10.77.0.").length - 1);
+        assertTrue(Files.readString(folder.resolve("monitoring/gavel0.conf")).contains("Address = 10.77.0.253/24"));
+    }
+
+    @Test
+    void shouldRefuseAMarketThatWouldLeavePasswordsOnAHost() throws IOException
+    {
+        Run.of("init", folder.toString(), "--hosts=127.0.0.1", "--no-backup");
+        final Path host = folder.resolve("127.0.0.1");
+        Files.writeString(host.resolve(VenueFolder.MARKET), "participants: [{name: olga, role: OPERATOR}]");
+
+        final Run run = Run.of("up", host.toString(), "--for=1s");
+
+        assertTrue(run.err().contains("would leave the passwords of its participants on this host"), run::toString);
+        assertFalse(Files.exists(host.resolve("secrets/olga.password")));
     }
 
     @ParameterizedTest
@@ -129,7 +160,9 @@ class InitCommandTest
         "--shards 17; expected 1 to 16", "--shards 2 --shard-hosts a; on several machines",
         "--hosts a --shards 3 --shard-hosts b; which is 2 times",
         "--hosts a --shards 2 --shard-hosts b,c; 1, 3, 5 or 7",
-        "--hosts a --standby b --shards 2 --shard-hosts b; standby region",
+        "--hosts a --no-backup --standby b --shards 2 --shard-hosts b; standby region",
+        "--hosts a,b,c; give --backup DIR", "--hosts a --no-backup --backup /elsewhere; not both",
+        "--hosts a --private-network --wireguard; not both", "--private-network; together with --hosts",
         "--port 65530; expected 1024 to 65496" })
     void shouldWriteNothingWhereAnOptionIsWrong(final String options, final String cause)
     {
@@ -143,7 +176,8 @@ class InitCommandTest
     @Tag("slow")
     void shouldGiveAllNodesOneRandomFollowerKeyThatCanBeChanged() throws IOException
     {
-        assertEquals(0, Run.of("init", folder.toString(), "--hosts", "127.0.0.1,127.0.0.2,127.0.0.3").status());
+        assertEquals(
+            0, Run.of("init", folder.toString(), "--hosts=127.0.0.1,127.0.0.2,127.0.0.3", "--no-backup").status());
         final Path first = folder.resolve("127.0.0.1/node0.properties");
         final FollowerKeys keys = NodeContext.load(first).concludeSettings().followerKeys();
         assertTrue(keys.isRandom());
@@ -168,7 +202,7 @@ class InitCommandTest
         Files.delete(file);
         assertEquals(List.of(), givenNotifier(one));
 
-        Run.of("init", folder.resolve("three").toString(), "--hosts=a,b,c");
+        Run.of("init", folder.resolve("three").toString(), "--hosts=a,b,c", "--no-backup");
         final VenueFolder host = new VenueFolder(folder.resolve("three/b"));
         final Path shared = host.path().resolve(FolderNotifier.FILE_NAME);
         final String written = Files.readString(shared);
@@ -254,7 +288,7 @@ class InitCommandTest
     @Test
     void shouldGiveShardsMachinesOfTheirOwnAndFollowThemOnTheFirstOnes() throws IOException
     {
-        assertEquals(0, Run.of("init", folder.toString(), "--hosts=a,b,c", "--wireguard").status());
+        assertEquals(0, Run.of("init", folder.toString(), "--hosts=a,b,c", "--no-backup").status());
         final Path operators = folder.resolve(VenueFile.NAME);
         VenueFolder.rewrite(operators, Map.of("gavel.operator.password", "changed-since-then"));
 
@@ -288,7 +322,8 @@ class InitCommandTest
     @Test
     void shouldGiveEachShardStandbyNodesOnTheStandbyMachines() throws IOException
     {
-        assertEquals(0, Run.of("init", folder.toString(), "--hosts=x,y,z", "--standby=a,b,c", "--shards=2").status());
+        assertEquals(0, Run.of("init", folder.toString(), "--hosts=x,y,z", "--standby=a,b,c", "--shards=2",
+            "--no-backup", "--private-network").status());
         final Run run = Run.of("init", folder.toString(), "--shards=3", "--shard-hosts=w");
 
         assertEquals(0, run.status(), run.err());

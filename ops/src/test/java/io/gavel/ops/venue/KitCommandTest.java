@@ -26,12 +26,13 @@ class KitCommandTest
     @Tag("slow")
     void shouldListAllHostsAndHoldOnlyThePasswordThatIsAskedFor() throws IOException
     {
-        assertEquals(0, Run.of("init", dir.resolve("venue").toString(), "--hosts=a,b,c").status());
+        assertEquals(0, Run.of("init", dir.resolve("venue").toString(), "--hosts=a,b,c", "--no-backup").status());
+        Files.writeString(dir.resolve("venue/secrets/alice.password"), "as apply makes it");
         // Host a stands for a standby region.
         Files.copy(dir.resolve("venue/b/venue.properties"), dir.resolve("venue/venue.properties"), REPLACE_EXISTING);
         Files.writeString(dir.resolve("venue/a/venue.properties"), "gavel.members=a:9000");
 
-        for (final String refused : List.of("operator", "gateway", "carol", "../secrets/bob"))
+        for (final String refused : List.of("operator", "gateway", "console", "sealed", "carol", "../secrets/bob"))
         {
             assertEquals(2, kit(refused, "--with-password").status(), refused);
             assertFalse(Files.exists(dir.resolve("kit")));

@@ -3,8 +3,10 @@ package io.gavel.ops.venue;
 import io.gavel.client.GavelClient;
 import io.gavel.client.LogonRefusedException;
 import io.gavel.cluster.config.NodeContext;
+import io.gavel.format.Resources;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.Run;
+import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.process.Jvm;
 import io.gavel.venue.KnownMembers;
@@ -190,7 +192,8 @@ class UpCommandTest
     {
         final Path folder = home.resolve("venue");
         final String venue = " --venue \"" + folder + "\"";
-        ok("init \"" + folder + "\" --hosts 127.0.0.2 --standby 127.0.0.1 --shards 2 --port " + FreePorts.blocks(6));
+        ok("init \"" + folder + "\" --hosts 127.0.0.2 --standby 127.0.0.1 --shards 2 --no-backup --port " +
+            FreePorts.blocks(6));
         for (final String part : List.of("127.0.0.1", "127.0.0.2", "127.0.0.1/shards/1", "127.0.0.2/shards/1"))
         {
             final Path processes = folder.resolve(part).resolve(VenueFolder.PROCESSES);
@@ -199,6 +202,7 @@ class UpCommandTest
         }
         standby = start(folder.resolve("127.0.0.1"), "standby.log");
         up(folder.resolve("127.0.0.2"));
+        addSampleTraders(folder);
         ok("order new BTC/USD sell 3 60000.0 --participant bob" + venue);
         ok("order new BTC/USD buy 1 60000.0" + venue);
         for (final String part : List.of("127.0.0.1", "127.0.0.1/shards/1"))
@@ -228,6 +232,20 @@ class UpCommandTest
         ok("shard fund 2 9999999 USD --from 1 --to 0" + venue);
         assertTrue(ok("order new BTC/USD buy 2 60000.0" + venue).contains("FILLED"));
         assertTrue(ok("account show" + venue).matches("(?s).*BTC +3\\.0+ .*"));
+    }
+
+    /** Those that a venue on one machine begins with. */
+    private static void addSampleTraders(final Path folder) throws IOException
+    {
+        final Path market = Files.writeString(folder.resolve(VenueFolder.MARKET),
+            Resources.text(NewVenue.class, VenueFolder.MARKET).replaceFirst("(?s)fixSessions:.*", "")
+            .replace("BTC, decimals: 8}", "BTC, decimals: 8, shard: 1}"));
+        ok("apply \"" + market + "\" --venue \"" + folder + "\"");
+        for (final String name : List.of("bob", "alice"))
+        {
+            VenueFile.putPassword(folder.resolve(VenueFile.NAME), name,
+                Secrets.fromFile(folder.resolve("secrets/" + name + ".password")), true);
+        }
     }
 
     private Process start(final Path folder, final String log) throws IOException

@@ -35,13 +35,14 @@ class VenueHostsTest
     @Test
     void shouldLeaveNoHostThePasswordsOfPeopleOrTheAuthoritysKey() throws IOException
     {
-        init("--hosts=a,b,c", "--standby=d", "--wireguard");
+        init("--hosts=a,b,c", "--no-backup", "--standby=d", "--wireguard");
         new VenueFolder(dir.resolve("a")).forgetFirstStart();
         final List<String> secrets =
             Stream.concat(VenueFile.read(dir.resolve(VenueFile.NAME)).passwords().values().stream(),
-            Stream.of(Files.readAllLines(dir.resolve("authority/authority.key")).get(2), privateKey(dir))).toList();
+            Stream.of(Files.readAllLines(dir.resolve("authority/authority.key")).get(2), privateKey(dir),
+            Files.readString(dir.resolve("secrets/sealed.password")))).toList();
 
-        assertEquals(5, secrets.size());
+        assertEquals(4, secrets.size());
         for (final String host : List.of("a", "b", "c", "d"))
         {
             try (Stream<Path> files = Files.walk(dir.resolve(host)))
@@ -57,7 +58,7 @@ class VenueHostsTest
     @Test
     void shouldWriteANewHostLikeTheOthersAndShutTheOldOneOut() throws IOException
     {
-        init("--hosts=a,b,c", "--standby=d", "--wireguard=10.9.8.0/24", "--orders-per-day=1e8");
+        init("--hosts=a,b,c", "--no-backup", "--standby=d", "--wireguard=10.9.8.0/24", "--orders-per-day=1e8");
         final Members before = node("a", 0).members();
         final Members standby = node("a", 0).standby();
         final String oldKey = Tunnels.publicKey(privateKey(dir.resolve("b")));
@@ -72,7 +73,8 @@ class VenueHostsTest
         assertEquals(node("a", 0).followerKeys().current(), node("e", 1).followerKeys().current());
         assertEquals(-1, Files.mismatch(dir.resolve("a/secrets/master.key"), dir.resolve("e/secrets/master.key")));
         assertEquals(Files.readString(dir.resolve("b/processes.yaml")).replace("--host b", "--host e")
-            .replace("--connection 1", "--connection 4").lines().sorted().toList(),
+            .replace("10.9.8.2", hosts.addressOf("e")).replace("--connection 1", "--connection 4")
+            .lines().sorted().toList(),
             Files.readAllLines(dir.resolve("e/processes.yaml")).stream().sorted().toList());
 
         assertTrue(hosts.setMembers(after, standby, true));
@@ -82,6 +84,8 @@ class VenueHostsTest
         assertEquals(after.toString(), VenueFile.read(dir.resolve(VenueFile.NAME)).members());
         assertEquals(List.of(Members.NONE, standby), List.of(node("e", 1).copiesFrom(), node("e", 1).standby()));
         assertFalse(new VenueFolder(dir.resolve("b")).exists());
+        assertEquals(List.of("https://c:8070/", "https://d:8070/", "https://e:8070/"),
+            Files.readAllLines(dir.resolve("a/consoles.txt")).subList(1, 4));
         assertFalse(Files.readString(dir.resolve("d/gavel0.conf")).contains(oldKey));
         assertTrue(Files.readString(dir.resolve("d/gavel0.conf"))
             .contains(Tunnels.publicKey(privateKey(dir.resolve("e")))));
@@ -90,7 +94,7 @@ class VenueHostsTest
     @Test
     void shouldGiveAHostThatIsReplacedUnderItsNameAnotherKey() throws IOException
     {
-        init("--hosts=a,b,c", "--wireguard");
+        init("--hosts=a,b,c", "--no-backup", "--wireguard");
         final Members members = node("a", 0).members();
         final String oldKey = privateKey(dir.resolve("a"));
 
@@ -109,12 +113,12 @@ class VenueHostsTest
     void shouldGiveANewHostTheSettingsOfTheHostThatItReplaces(final String host, @TempDir final Path backup)
         throws IOException
     {
-        init("--hosts=a,b,c", "--backup=" + backup);
+        init("--hosts=a,b,c", "--backup=" + backup, "--private-network");
         final Path old = dir.resolve("b");
         final String edited = Files.readString(old.resolve("processes.yaml"))
             .replace("heap: 2g", "heap: 7g\n    # Mine.\n    javaOptions: -Dmine=1")
             .replace("--data data/console", "--data data/console --alerts secrets/alerts.url")
-            .replace("--metrics-host 127.0.0.1", "--metrics-host=b");
+            .replace("--metrics-host b", "--metrics-host=b");
         Files.writeString(old.resolve("processes.yaml"), edited);
         Files.writeString(old.resolve("secrets/alerts.url"), "mine");
         VenueFolder.rewrite(old.resolve("node1.properties"), Map.of("gavel.durability", "page-cache"));
@@ -125,6 +129,7 @@ class VenueHostsTest
 
         final Path added = dir.resolve(host);
         assertEquals(edited.replace("--host b", "--host " + host).replace("-host=b", "-host=" + host)
+            .replace("-host', 'b'", "-host', '" + host + "'")
             .replace("--connection 1", "--connection 3").replace(backup + "/b", backup + "/" + host),
             Files.readString(added.resolve("processes.yaml")));
         assertEquals("mine", Files.readString(added.resolve("secrets/alerts.url")));
@@ -139,10 +144,10 @@ class VenueHostsTest
     @Test
     void shouldNameTheSettingsThatMayNotSuitTheNewHost() throws IOException
     {
-        init("--hosts=a,b,c");
+        init("--hosts=a,b,c", "--no-backup", "--private-network");
         final Path file = dir.resolve("b/processes.yaml");
         Files.writeString(file, Files.readString(file)
-            .replace("--metrics-host 127.0.0.1 --metrics-port 9106", "--metrics-host 10.1.1.2 --metrics-port 9106")
+            .replace("--metrics-host b --metrics-port 9106", "--metrics-host 10.1.1.2 --metrics-port 9106")
             .replace("--data data/console", "--data /srv/console --alerts http://b:9093") +
             "  - {name: quotes, heap: 1g, command: maker AAPL}\n");
 
@@ -167,7 +172,7 @@ class VenueHostsTest
     @Test
     void shouldKeepTheTunnelsByWhichAnOldRegionLearnsOfAPromotion() throws IOException
     {
-        init("--hosts=a", "--standby=d", "--wireguard");
+        init("--hosts=a", "--no-backup", "--standby=d", "--wireguard");
         final Members promoted = node("d", 0).members();
 
         assertFalse(new VenueHosts(dir).setMembers(promoted, Members.NONE, false));
@@ -196,6 +201,7 @@ class VenueHostsTest
             List.of("a", "a"), List.of(venue.clientGateway().getHost(), venue.otherGroups().get(0).getHost()));
         assertTrue(Files.readString(dir.resolve("gateway-groups.txt")).contains("1/2 https://a:"));
         assertTrue(Files.readString(dir.resolve("notifier.properties")).contains("public.url=https://a:"));
+        assertFalse(Files.readString(dir.resolve(VenueFolder.PROCESSES)).contains("--plain-too"));
         assertTrue(Files.exists(folder.reloadRequest()));
     }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs in namespaces of its own, after "init venue --hosts gone,b,10.5.0.3 --wireguard".
+# Runs in namespaces of its own, after "init venue --hosts gone,b,10.5.0.3 --no-backup".
 # It is the operator's machine, and has a link to the host b.
 set -euxo pipefail
 mount -t tmpfs run /run

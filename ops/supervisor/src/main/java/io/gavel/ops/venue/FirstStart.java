@@ -17,8 +17,8 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Gives a blank venue the reference data of its folder, once. A later start needs no operator's password, and never
- * takes back what operators have changed since.
+ * Gives a blank venue the reference data of its folder, or on several hosts their logons, once. A later start needs no
+ * operator's password, and never takes back what operators have changed since.
  */
 final class FirstStart
 {
@@ -38,13 +38,23 @@ final class FirstStart
         done = folder.data().resolve("first-start.done");
     }
 
-    /** Refuses a file that can't be read, before anything starts. */
+    /** Refuses a file that can't be read, or that would leave passwords on a host, before anything starts. */
     void check() throws IOException
     {
         if (!Files.exists(done) && Files.exists(market))
         {
+            if (isOfHosts() && !Files.exists(begun))
+            {
+                throw new CommandFailure(market + " would leave the passwords of its participants on this host: move " +
+                    "it to the operator's folder on your own machine, and run ./gavel apply there once the hosts run");
+            }
             MarketFile.read(market);
         }
+    }
+
+    private boolean isOfHosts()
+    {
+        return Files.exists(folder.firstPassword());
     }
 
     /** For a folder of a venue that has run elsewhere. */
@@ -53,7 +63,7 @@ final class FirstStart
         SyncedFiles.replace(done, new byte[0]);
     }
 
-    /** Applies the folder's file. On a machine without one, waits until the machine that has it has done so. */
+    /** Applies the folder's file. On any host but the first, waits until that one has added the logons. */
     void run(final FolderVenue venue, final FolderShards shards, final Consumer<String> progress)
         throws IOException, InterruptedException
     {
@@ -62,7 +72,7 @@ final class FirstStart
             folder.forgetFirstStart();
             return;
         }
-        if (Files.exists(market))
+        if (Files.exists(market) || isOfHosts())
         {
             apply(venue, shards, progress);
         }
@@ -78,7 +88,7 @@ final class FirstStart
     private void apply(final FolderVenue venue, final FolderShards shards, final Consumer<String> progress)
         throws IOException, InterruptedException
     {
-        final String password = Files.exists(folder.firstPassword()) ?
+        final String password = isOfHosts() ?
             new String(Secrets.fromFile(folder.firstPassword())) : venue.file().passwords().get(VenueFile.OPERATOR);
         if (password == null)
         {
@@ -91,18 +101,28 @@ final class FirstStart
         {
             if (!Files.exists(begun) && !isBlank(client))
             {
-                progress.accept("the venue is not blank, so " + market + " was not applied");
+                progress.accept("the venue is not blank, so " +
+                    (isOfHosts() ? "no logon was added" : market + " was not applied"));
                 return;
+            }
+            if (isOfHosts())
+            {
+                SyncedFiles.replace(begun, new byte[0]);
+                new HostLogons(folder, client).add(progress);
             }
             if (isSharded)
             {
                 SyncedFiles.replace(begun, new byte[0]);
                 shards.join(client, courier);
             }
-            final Plan plan = Plan.of(MarketFile.read(market), client, folder.secrets(), venue.file().fixDirectory());
-            SyncedFiles.replace(begun, new byte[0]);
-            plan.run(client.operator().because("first start"));
-            progress.accept("applied " + market + ": " + plan.summary());
+            if (Files.exists(market))
+            {
+                final Plan plan =
+                    Plan.of(MarketFile.read(market), client, folder.secrets(), venue.file().fixDirectory());
+                SyncedFiles.replace(begun, new byte[0]);
+                plan.run(client.operator().because("first start"));
+                progress.accept("applied " + market + ": " + plan.summary());
+            }
         }
     }
 
@@ -137,7 +157,7 @@ final class FirstStart
                 progress.accept("waiting until the venue has the participant " + name);
                 if (!patience.await(() -> canLogOn(venue, service)))
                 {
-                    progress.accept("the venue refuses " + name + ": start the machine that has " + VenueFolder.MARKET);
+                    progress.accept("the venue refuses " + name + ": start the first host");
                 }
             }
         }

@@ -317,7 +317,7 @@ final class FolderVenue implements AutoCloseable
     }
 
     // Another venue on these ports would be taken for this one.
-    private static void checkPort(final FolderProcess process, final Members.Node node)
+    private void checkPort(final FolderProcess process, final Members.Node node)
     {
         try (ServerSocket socket = new ServerSocket())
         {
@@ -326,9 +326,12 @@ final class FolderVenue implements AutoCloseable
         }
         catch (final IOException e)
         {
+            final boolean lacksTunnel =
+                Files.exists(folder.path().resolve(Tunnels.FILE_NAME)) && !FreePorts.isLocal(node.host());
+            final String mend = lacksTunnel ? "start the tunnels first, as root in this folder: " + Tunnels.START :
+                "run this folder on the machine of that address, and end what has the port";
             throw new CommandFailure(process.name() + " cannot listen on " + node.host() + ":" + node.statusPort() +
-                " (" + e.getMessage() + "): run this folder on the machine of that address, and end what has the port",
-                e);
+                " (" + e.getMessage() + "): " + mend, e);
         }
     }
 
@@ -533,6 +536,18 @@ final class FolderVenue implements AutoCloseable
         {
             progress.accept("starting " + service.name());
             keeper.start(process(service));
+        }
+    }
+
+    /** Starts the consoles that keep copies of second factors, which staff need once a standby region takes over. */
+    void startFactorPeers() throws IOException
+    {
+        for (final FolderProcess service : services)
+        {
+            if (service.option("--factor-peers") != null)
+            {
+                keeper.start(process(service));
+            }
         }
     }
 

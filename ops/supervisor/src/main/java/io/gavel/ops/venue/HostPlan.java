@@ -6,6 +6,7 @@ import io.gavel.text.TextFile;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,10 +22,10 @@ import java.util.Map;
  */
 public record HostPlan(Path folder, int nodes, List<Path> backups, Map<String, URI> webServers, List<String> metrics)
 {
-    /** The traders of the market file that {@code init} writes. */
+    /** The traders of the market file that {@code init} writes for one machine. */
     public static final List<String> SAMPLE_TRADERS = List.of(VenueSecrets.TRADER, VenueSecrets.OTHER_TRADER);
 
-    /** Of a venue's folder, and of the hosts' folders in it. A standby host runs only its node, and is left out. */
+    /** Of a venue's folder, and of the hosts' folders in it. A standby host serves nobody, and is left out. */
     public static List<HostPlan> in(final Path directory) throws IOException
     {
         final List<HostPlan> plans = new ArrayList<>();
@@ -33,7 +34,7 @@ public record HostPlan(Path folder, int nodes, List<Path> backups, Map<String, U
             if (!isStandby(machine))
             {
                 plans.add(new HostPlan(machine.path(), machine.nodeFiles().size(), BackupSetup.backupsOf(machine),
-                    webServers(machine), metrics(machine)));
+                    webServers(machine), metrics(machine, machine)));
             }
         }
         return plans;
@@ -45,7 +46,7 @@ public record HostPlan(Path folder, int nodes, List<Path> backups, Map<String, U
         return directory.resolve(BackupSetup.PRIVATE_KEY);
     }
 
-    private static boolean isStandby(final VenueFolder machine) throws IOException
+    static boolean isStandby(final VenueFolder machine) throws IOException
     {
         return machine.nodeFiles().stream()
             .anyMatch(file -> !NodeContext.load(file).concludeSettings().copiesFrom().nodes().isEmpty());
@@ -65,26 +66,34 @@ public record HostPlan(Path folder, int nodes, List<Path> backups, Map<String, U
         return servers;
     }
 
-    // The folder's own copy may still say loopback, so the host is that of its node.
-    private static List<String> metrics(final VenueFolder machine) throws IOException
+    /** Of a machine's folder or one of its shards. It may still say loopback, so the host is the machine's node's. */
+    static List<String> metrics(final VenueFolder machine, final VenueFolder part) throws IOException
     {
-        if (machine.nodeFiles().isEmpty())
+        if (!machine.exists() || machine.nodeFiles().isEmpty())
         {
             return List.of();
         }
         final String host = NodeContext.load(machine.nodeFiles().get(0)).concludeSettings().node().host();
         final List<String> targets = new ArrayList<>();
-        for (final FolderProcess process : machine.processes())
+        for (final FolderProcess process : part.processes())
         {
             final String config = process.is(FolderProcess.GATEWAY) ? process.option("--config") : null;
             final String port = config == null ? process.option("--metrics-port") :
-                TextFile.properties(machine.path().resolve(config)).getProperty(GatewayContext.METRICS_PORT);
+                TextFile.properties(part.path().resolve(config)).getProperty(GatewayContext.METRICS_PORT);
             if (port != null)
             {
                 targets.add(host + ":" + port.strip());
             }
         }
         return targets;
+    }
+
+    /** The folder that {@code init} has written for the machine which monitors it; null where there is none. */
+    public Path monitoring()
+    {
+        final Path beside = folder.resolveSibling(HostLists.MONITORING);
+
+        return Files.exists(beside.resolve(HostLists.PROMETHEUS_FILE)) ? beside : null;
     }
 
     /** That of its folder, which for one of several hosts is the host's. */

@@ -11,6 +11,7 @@ import io.gavel.ops.capacity.NodePlan;
 import io.gavel.ops.capacity.ReporterPlan;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Secrets;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
 import org.agrona.IoUtil;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,9 +56,13 @@ public final class InitCommand extends GavelCommand
     private List<String> standby = List.of();
 
     @Option(names = "--wireguard", arity = "0..1", fallbackValue = Tunnels.USUAL_NETWORK, paramLabel = "NETWORK",
-        description = "With --hosts: write WireGuard tunnels, in which all traffic between them goes " +
-        "(default network: ${FALLBACK-VALUE}).")
+        description = "With --hosts: the network of the WireGuard tunnels, in which the nodes' traffic goes " +
+        "(default: ${FALLBACK-VALUE}).")
     private String tunnelNetwork;
+
+    @Option(names = "--private-network",
+        description = "With --hosts: write no tunnels, as nobody else can reach or overhear the hosts' network.")
+    private boolean isNetworkPrivate;
 
     @Option(names = "--nodes", paramLabel = "N", description = "Without --hosts: 1, 3, 5 or 7 (default: 3).")
     private Integer nodes;
@@ -81,8 +87,11 @@ public final class InitCommand extends GavelCommand
 
     @Option(names = "--backup", paramLabel = "DIR",
         description = "Where up keeps a backup of all that a new machine needs: a disk of another machine, mounted " +
-        "on each host. It is also for a venue that has none yet.")
+        "on each host. --hosts needs it, or --no-backup. It is also for a venue that has none yet.")
     private Path backup;
+
+    @Option(names = "--no-backup", description = "With --hosts: keep no backup. Losing their disks loses the venue.")
+    private boolean wantsNoBackup;
 
     @Mixin
     private DemandOptions demandOptions;
@@ -92,6 +101,7 @@ public final class InitCommand extends GavelCommand
     {
         if (backup != null)
         {
+            output.refuseIf(wantsNoBackup, "expected --backup or --no-backup, and not both");
             BackupSetup.check(directory, backup);
             if (Files.isDirectory(directory) && !new VenueFolder(directory).machines().isEmpty())
             {
@@ -108,13 +118,16 @@ public final class InitCommand extends GavelCommand
         }
         check();
         final List<List<String>> ofShards = shardHosts(shardCount() - 1, hosts.isEmpty());
+        output.refuseIf(!hosts.isEmpty() && backup == null && !wantsNoBackup, "a venue of several hosts needs a " +
+            "backup: give --backup DIR, a disk of another machine that each host mounts, or else --no-backup");
         final NewVenue.Settings settings = settings();
         final NewVenue.Ports ports = ports(settings.groups);
         final boolean wasThere = Files.exists(directory);
         Directories.create(directory);
         try
         {
-            final NewVenue venue = new NewVenue(settings, ports, VenueSecrets.random(settings.groups),
+            final NewVenue venue = new NewVenue(settings, ports,
+                hosts.isEmpty() ? VenueSecrets.random(settings.groups) : VenueSecrets.ofHosts(settings.groups),
                 Authority.create(directory.resolve(NewVenue.AUTHORITY)));
             final List<Path> first =
                 hosts.isEmpty() ? venue.writeOneMachine(directory, nodesHere()) : writeMachines(venue);
@@ -126,6 +139,7 @@ public final class InitCommand extends GavelCommand
             {
                 BackupSetup.add(directory, backup);
             }
+            HostLists.write(directory);
             SyncedFiles.syncTree(directory);
             print(folders);
             return 0;
@@ -145,6 +159,7 @@ public final class InitCommand extends GavelCommand
         output.refuseIf(shapesVenue() || shards != null || !shardHosts.isEmpty() || port != null,
             directory + " is a venue already: give --backup without other options");
         BackupSetup.add(directory, backup);
+        HostLists.write(directory);
 
         output.print(Output.object().put("directory", directory.toString()).put("backupKey", backupKey().toString()),
             directory + " has a backup from its next start on. With several hosts, first copy " +
@@ -157,8 +172,21 @@ public final class InitCommand extends GavelCommand
 
     private boolean shapesVenue()
     {
-        return !hosts.isEmpty() || !standby.isEmpty() || tunnelNetwork != null || nodes != null || groups != null ||
-            demandOptions.isGiven();
+        return !hosts.isEmpty() || hasOptionsOfHosts() || nodes != null || groups != null || demandOptions.isGiven();
+    }
+
+    private boolean hasOptionsOfHosts()
+    {
+        return !standby.isEmpty() || tunnelNetwork != null || isNetworkPrivate || wantsNoBackup;
+    }
+
+    /** Hosts on loopback are one machine, whose traffic nobody else sees. */
+    private boolean hasTunnels()
+    {
+        final boolean isOneMachine = Stream.of(hosts, standby, shardHosts).flatMap(List::stream)
+            .allMatch(host -> host.matches("(127(\\.\\d+){3},?)+"));
+
+        return tunnelNetwork != null || !isNetworkPrivate && !isOneMachine;
     }
 
     private Path backupKey()
@@ -239,7 +267,8 @@ public final class InitCommand extends GavelCommand
 
     private List<Path> writeMachines(final NewVenue venue) throws IOException
     {
-        if (tunnelNetwork == null)
+        Secrets.directory(directory.resolve(HostLists.MONITORING));
+        if (!hasTunnels())
         {
             if (hosts.stream().anyMatch(host -> host.matches("(?!127\\.)[\\d.]+")))
             {
@@ -248,7 +277,8 @@ public final class InitCommand extends GavelCommand
             }
             return venue.writeMachines(directory, hosts, standby, host -> host);
         }
-        final Tunnels tunnels = Tunnels.create(directory, tunnelNetwork);
+        final Tunnels tunnels =
+            Tunnels.create(directory, Objects.requireNonNullElse(tunnelNetwork, Tunnels.USUAL_NETWORK));
         final List<Path> folders = venue.writeMachines(directory, hosts, standby, tunnels::addressOf);
         tunnels.write();
         return folders;
@@ -309,10 +339,10 @@ public final class InitCommand extends GavelCommand
 
     private void checkHosts()
     {
-        if (hosts.isEmpty() && (!standby.isEmpty() || tunnelNetwork != null))
-        {
-            throw output.wrongArgument("expected --standby and --wireguard together with --hosts");
-        }
+        output.refuseIf(hosts.isEmpty() && hasOptionsOfHosts(),
+            "expected --standby, --wireguard, --private-network and --no-backup together with --hosts");
+        output.refuseIf(isNetworkPrivate && tunnelNetwork != null,
+            "expected --wireguard or --private-network, and not both");
         if (!List.of(0, 1, 3, 5).contains(standby.size()))
         {
             throw output.wrongArgument("--standby names " + standby.size() + " machines: expected 1, 3 or 5");
@@ -375,22 +405,29 @@ public final class InitCommand extends GavelCommand
     {
         final ObjectNode document = Output.object().put("directory", directory.toString());
         folders.stream().map(Path::toString).forEach(document.putArray("folders")::add);
-        final String market = "The first start applies " + folders.get(0).resolve(VenueFolder.MARKET) +
-            ", which has two instruments and two traders.\n" + keyAdvice();
         if (backup != null)
         {
             document.put("backupKey", backupKey().toString());
         }
-        output.print(document, hosts.isEmpty() ?
-            "Wrote a venue into " + directory + ".\n" + market + "Start it:\n  ./gavel up " + directory :
-            "Wrote a folder for each machine. Keep " + directory + " on your own machine: it has the operator's " +
-            "password and the certificate authority, and commands take it as --venue.\n" + market +
-            "For a real venue, put in your own instruments and take those traders out before that start.\n" +
-            (tunnelNetwork == null ? "" : "Each folder, and yours, has its tunnels in " + Tunnels.FILE_NAME +
-            ". Start them first, as docs/operating/network.md says.\n") +
-            "Copy each machine's folder to it, and start it there:\n" +
-            folders.stream().map(folder -> "  ./gavel up " + folder).collect(Collectors.joining("\n")) +
-            "\nThen see what it still needs before it takes real money:\n  ./gavel doctor --go-live --venue " +
-            directory);
+        final Path market = directory.resolve(VenueFolder.MARKET);
+        output.print(document, !hosts.isEmpty() ? stepsOfHosts(folders, market) :
+            "Wrote a venue into " + directory + ".\nThe first start applies " + market +
+            ", which has two instruments and two traders.\n" + keyAdvice() + "Start it:\n  ./gavel up " + directory);
+    }
+
+    private String stepsOfHosts(final List<Path> folders, final Path market)
+    {
+        final String tunnels = !hasTunnels() ? "" : "Each folder, and yours, has its WireGuard tunnels in " +
+            Tunnels.FILE_NAME + ". Start them first, on each machine as root:\n  " + Tunnels.START + "\n";
+
+        return "Wrote a folder for each machine. Keep " + directory + " on your own machine: it has the operator's " +
+            "password and the certificate authority, and commands take it as --venue.\n" + keyAdvice() +
+            "Lock away " + new VenueFolder(directory).emergencyPassword() + ", the password of the emergency logon.\n" +
+            tunnels + "Copy each machine's folder to it, and start it there:\n" +
+            folders.stream().map(folder -> "  ./gavel up " + folder + "\n").collect(Collectors.joining()) +
+            "Describe your market and your operators in " + market + ", and apply it from your own machine:\n" +
+            "  ./gavel apply " + market + " --venue " + directory + "\n" +
+            "Then see what the venue still needs before it takes real money:\n" +
+            "  ./gavel doctor --go-live --venue " + directory;
     }
 }

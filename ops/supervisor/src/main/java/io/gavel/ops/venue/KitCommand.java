@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes what a trading member's machine needs, from the files of a venue's folder. */
 @Command(name = "kit",
@@ -77,7 +78,9 @@ public final class KitCommand extends GavelCommand
     @Override
     public Integer call() throws IOException
     {
-        output.refuseIf(!name.matches("[!-~]+") || VenueFile.OPERATOR.equalsIgnoreCase(name),
+        output.refuseIf(!name.matches("[!-~]+") ||
+            Stream.of(VenueFile.OPERATOR, VenueSecrets.EMERGENCY, FolderProcess.CONSOLE)
+            .anyMatch(name::equalsIgnoreCase),
             "'" + name + "': expected the name of a participant who trades");
         output.refuseIf(Files.exists(to), "--to " + to + " is there already: name a new folder");
         final List<VenueFolder> machines = Files.isDirectory(from) ? new VenueFolder(from).machines() : List.of();

@@ -231,7 +231,7 @@ final class NewShards
                 Members.NONE);
         }
         final VenueFolder adder = machines.stream().filter(
-            machine -> Files.exists(machine.path().resolve(VenueFolder.MARKET))).findFirst().orElse(machines.get(0));
+            machine -> Files.exists(machine.firstPassword())).findFirst().orElse(machines.get(0));
         Secrets.write(adder.shard(shardId).firstPassword(), password + "\n");
         if (hasFillPasswords)
         {
@@ -372,14 +372,16 @@ final class NewShards
         final VenueFolder folder = machine.shard(shard.shardId);
         final String local = Optional.ofNullable(VenueFile.read(machine.venueFile()).gateway()).map(URI::getHost)
             .filter(host -> host.startsWith("127.")).orElse(NewVenue.LOOPBACK);
+        final String inner = machine.processes().stream().filter(each -> each.is(FolderProcess.REPORTER))
+            .map(each -> each.option("--metrics-host")).filter(Objects::nonNull).findFirst().orElse(local);
         final Ports ports = shard.ports;
         final URI gateway = shard.settings.has(NewVenue.Service.GATEWAY) ? NewVenue.url(local, ports.gateway) : null;
         final boolean hasReporter = shard.settings.has(NewVenue.Service.REPORTER);
         new VenueFile(shard.members.toString(), gateway, null, Map.of(), null, null,
             hasReporter ? NewVenue.REPORTS : null).write(folder.venueFile());
         final String text =
-            NewVenue.writeGateway(folder, shard.members, local, ports.gateway, ports.metrics, shard.settings) +
-            (hasReporter ? NewVenue.reporter("reporter", local, ports.metrics + 1, shard.settings) : "");
+            NewVenue.writeGateway(folder, shard.members, local, ports.gateway, inner, ports.metrics, shard.settings) +
+            (hasReporter ? NewVenue.reporter("reporter", inner, ports.metrics + 1, shard.settings) : "");
         if (shard.shardId > 1)
         {
             return text;
@@ -390,6 +392,6 @@ final class NewShards
             .map(each -> each.option("--connection")).filter(Objects::nonNull).findFirst().orElse("0");
         return text + NewVenue.process(COURIER, "256m", List.of(COURIER + " --venue ../../" + VenueFile.NAME,
             "--participant " + COURIER + " --password-file secrets/" + COURIER + ".password --connection " + connection,
-            NewVenue.metrics(local, ports.metrics + 2)));
+            NewVenue.metrics(inner, ports.metrics + 2)));
     }
 }

@@ -209,10 +209,15 @@ public final class NewVenue
             folders.add(directory.resolve(host));
         }
         final VenueFolder first = new VenueFolder(folders.get(0));
-        writeMarket(first);
+        final VenueFolder operators = new VenueFolder(directory);
+        Files.writeString(directory.resolve(VenueFolder.MARKET), Resources.text(NewVenue.class, "own-market.yaml"));
+        final String emergency = Secrets.random() + "\n";
+        Secrets.directory(operators.secrets());
+        Secrets.write(operators.emergencyPassword(), emergency);
+        Secrets.write(first.emergencyPassword(), emergency);
         Secrets.write(first.firstPassword(), secrets.passwords().get(VenueFile.OPERATOR) + "\n");
         final VenueFile ofFirst = VenueFile.read(first.venueFile());
-        new VenueFile(members.toString(), null, ofFirst.clientGateway(), secrets.passwords(), VenueSecrets.TRADER, null,
+        new VenueFile(members.toString(), null, ofFirst.clientGateway(), secrets.passwords(), null, null,
             null, ofFirst.otherGroups()).write(directory.resolve(VenueFile.NAME));
         VenueFolder.rewrite(directory.resolve(VenueFile.NAME), Map.of(VenueOptions.TRUST, VenueFolder.CERTIFICATES));
         Files.writeString(directory.resolve(VenueFolder.CERTIFICATES), authority.certificatePem());
@@ -252,7 +257,7 @@ public final class NewVenue
             writeProcesses(folder, machine, region.isEmpty()));
     }
 
-    // The market data gateway is reached through the client gateway, and metrics ask for no logon.
+    // The market data gateway is reached through the client gateway.
     private static String local(final Machine machine)
     {
         return machine.host.startsWith("127.") ? machine.host : LOOPBACK;
@@ -312,7 +317,7 @@ public final class NewVenue
 
     /** Writes the market data gateway's file, and gives its process. Nothing where the venue has none. */
     static String writeGateway(final VenueFolder folder, final Members members, final String local, final int port,
-        final int metricsPort, final Settings settings) throws IOException
+        final String metricsHost, final int metricsPort, final Settings settings) throws IOException
     {
         if (!settings.has(Service.GATEWAY))
         {
@@ -322,7 +327,7 @@ public final class NewVenue
         keys.put(GatewayContext.MEMBERS, members.toString());
         keys.put(GatewayContext.HTTP_HOST, local);
         keys.put(GatewayContext.HTTP_PORT, Integer.toString(port));
-        keys.put(GatewayContext.METRICS_HOST, local);
+        keys.put(GatewayContext.METRICS_HOST, metricsHost);
         keys.put(GatewayContext.METRICS_PORT, Integer.toString(metricsPort));
         keys.put(GatewayContext.DATA_DIR, GATEWAY_DATA);
         keys.putAll(settings.gateway);
@@ -345,7 +350,8 @@ public final class NewVenue
     private String writeProcesses(final VenueFolder folder, final Machine machine, final boolean isAlone)
         throws IOException
     {
-        final String local = local(machine);
+        // Metrics ask for no logon, so they are served where only the nodes' own network reaches them.
+        final String inner = isAlone ? local(machine) : machine.nodes.getFirst().host();
         final StringBuilder text = new StringBuilder("""
             # What "./gavel up" runs. Each command is one of ./gavel, and its paths start at this folder.
             # A node's heap decides how many orders it can hold. javaOptions adds flags to a process's JVM.
@@ -354,32 +360,43 @@ public final class NewVenue
             """);
         text.append(writeNodes(
             folder, machine.nodes, new Lists(machine.members, machine.copiesFrom, machine.standby), settings));
-        text.append(writeGateway(folder, machine.members, local, ports.gateway, ports.metrics, settings));
+        text.append(
+            writeGateway(folder, machine.members, local(machine), ports.gateway, inner, ports.metrics, settings));
         if (settings.has(Service.CLIENT_GATEWAY))
         {
-            IntStream.range(0, settings.groups).forEach(group -> text.append(process(
-                ofGroup("client-gateway", group), settings.clientGatewayHeap, clientGateway(machine, local, group))));
+            IntStream.range(0, settings.groups).forEach(group -> text.append(process(ofGroup("client-gateway", group),
+                settings.clientGatewayHeap, clientGateway(machine, inner, isAlone, group))));
         }
         if (settings.has(Service.CONSOLE))
         {
-            final List<String> console = List.of("console --venue " + VenueFile.NAME + " --data data/console",
+            final List<String> console = new ArrayList<>(List.of(
+                "console --venue " + VenueFile.NAME + " --data data/console",
                 "--host " + machine.host + " --port " + ports.console + (isAlone ? "" : " " + TLS),
-                metrics(local, ports.metrics + 2));
+                metrics(inner, ports.metrics + 2)));
+            if (secrets.hasFactors())
+            {
+                console.add("--own-password-file secrets/" + VenueSecrets.CONSOLE_PASSWORD + " --connection " +
+                    machine.connection);
+                console.add("--factor-key-file secrets/" + VenueSecrets.FACTOR_KEY + " --factor-peers " +
+                    HostLists.CONSOLES);
+            }
             text.append(process("console", settings.consoleHeap, isAlone ? withNodeCommands(console) : console));
         }
-        return text + (settings.has(Service.REPORTER) ? reporter("reporter", local, ports.reporter, settings) : "");
+        return text + (settings.has(Service.REPORTER) ? reporter("reporter", inner, ports.reporter, settings) : "");
     }
 
-    static String reporter(final String name, final String local, final int metricsPort, final Settings settings)
+    static String reporter(final String name, final String host, final int metricsPort, final Settings settings)
     {
         final List<String> lines = new ArrayList<>(
-            List.of("reporter --venue " + VenueFile.NAME + " --data data/" + name, metrics(local, metricsPort)));
+            List.of("reporter --venue " + VenueFile.NAME + " --data data/" + name, metrics(host, metricsPort)));
         settings.reporter.forEach((option, value) -> lines.add(option + " " + value));
         return process(name, settings.reporterHeap, lines);
     }
 
-    private List<String> clientGateway(final Machine machine, final String local, final int group)
+    private List<String> clientGateway(final Machine machine, final String inner, final boolean isAlone,
+        final int group)
     {
+        final String tls = isAlone ? TLS + " --plain-too" : TLS;
         final String name = ofGroup("gateway", group);
         final List<String> lines = new ArrayList<>(List.of("client-gateway serve --venue " + VenueFile.NAME,
             "--participant " + name + " --password-file secrets/" + name + ".password --connection " +
@@ -387,10 +404,10 @@ public final class NewVenue
             "--master-key-file secrets/master.key --data data/client-" + name,
             "--host " + machine.host + " --port " + ports.http(group),
             settings.has(Service.FIX) ? "--fix-port " + ports.fix(group) + " --fix-dir data/fix" : "",
-            authority != null ? TLS + " --plain-too" + (0 == group ? " --sdk-port " + ports.sdk : "") : "",
+            authority != null ? tls + (0 == group ? " --sdk-port " + ports.sdk : "") : "",
             settings.has(Service.REPORTER) ? "--reports " + REPORTS : "",
-            settings.has(Service.GATEWAY) ? "--market-data " + url(local, ports.gateway) : "",
-            metrics(local, ports.metrics(group))));
+            settings.has(Service.GATEWAY) ? "--market-data " + url(local(machine), ports.gateway) : "",
+            metrics(inner, ports.metrics(group))));
         lines.removeIf(String::isEmpty);
         if (settings.groups > 1)
         {
@@ -428,9 +445,9 @@ public final class NewVenue
         return lines;
     }
 
-    static String metrics(final String local, final int port)
+    static String metrics(final String host, final int port)
     {
-        return "--metrics-host " + local + " --metrics-port " + port;
+        return "--metrics-host " + host + " --metrics-port " + port;
     }
 
     static String process(final String name, final String heap, final List<String> lines)

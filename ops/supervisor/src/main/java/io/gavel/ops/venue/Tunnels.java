@@ -26,16 +26,18 @@ import java.util.stream.IntStream;
 import javax.crypto.KeyAgreement;
 
 /**
- * The WireGuard tunnels between all hosts of a venue and the operator's machine. Each folder has one file for
- * {@code wg-quick}, with its own private key and the public keys of the others. Those files are all the state.
+ * The WireGuard tunnels between all hosts of a venue, the operator's machine and the monitoring one. Each folder
+ * has one file for {@code wg-quick}, with its own private key and the others' public keys. That is all the state.
  */
 final class Tunnels
 {
     /** Its name is that of the interface. */
     static final String FILE_NAME = "gavel0.conf";
     static final String USUAL_NETWORK = "10.77.0.0/24";
+    static final String START = "install -m 600 " + FILE_NAME + " /etc/wireguard/ && wg-quick up gavel0";
     private static final String REMOVED = FILE_NAME + ".removed";
     private static final int PORT = 51_820;
+    private static final int MONITOR = 253;
     private static final int OPERATOR = 254;
     // With WireGuard's 80 bytes it fits a path of 1,280. The nodes fit their packets to it.
     private static final int MTU = 1_200;
@@ -64,7 +66,9 @@ final class Tunnels
     /** Tunnels without hosts, in a network such as {@link #USUAL_NETWORK}. Nothing is written yet. */
     static Tunnels create(final Path directory, final String network)
     {
-        return new Tunnels(directory, new Peer(network.replace(".0/24", "." + OPERATOR), newKey()));
+        final Tunnels tunnels = new Tunnels(directory, new Peer(network.replace(".0/24", "." + OPERATOR), newKey()));
+        tunnels.hosts.put(HostLists.MONITORING, new Peer(network.replace(".0/24", "." + MONITOR), newKey()));
+        return tunnels;
     }
 
     /** Those of an operator's folder; null where the venue has none. */
@@ -164,6 +168,11 @@ final class Tunnels
     /** Both ends call, so it is enough that one knows the other's address. */
     private static String endpoint(final String host, final Peer peer)
     {
+        if (HostLists.MONITORING.equals(host))
+        {
+            // That is the name of a folder. The machine may be anywhere, and calls the hosts.
+            return "";
+        }
         final String line = "Endpoint = " + host + ":" + PORT;
         return (host.matches("[\\d.]+") ? line : "# " + line + " for " + publicKey(peer.privateKey)) +
             "\nPersistentKeepalive = 25\n";

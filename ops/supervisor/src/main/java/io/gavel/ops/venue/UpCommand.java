@@ -142,6 +142,10 @@ public final class UpCommand extends GavelCommand
     {
         final List<FolderVenue> all = Stream.concat(Stream.of(venue), shards.venues().values().stream()).toList();
         ShardIds.startNodes(all);
+        if (HostPlan.isStandby(folder))
+        {
+            venue.startFactorPeers();
+        }
         venue.awaitNodes(leaderTimeout());
         first.run(venue, shards, this::progress);
         venue.startServices();

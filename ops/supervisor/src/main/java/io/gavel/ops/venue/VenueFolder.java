@@ -186,6 +186,12 @@ public record VenueFolder(Path path)
         return secrets().resolve(VenueFile.OPERATOR + ".password");
     }
 
+    /** In the operator's folder, and on the first of several hosts until the first start. */
+    Path emergencyPassword()
+    {
+        return secrets().resolve(VenueSecrets.EMERGENCY + ".password");
+    }
+
     /** In a later shard's folder on the first host, until that shard is added: the password that fills it. */
     Path fillPassword()
     {
@@ -199,6 +205,7 @@ public record VenueFolder(Path path)
         {
             Files.deleteIfExists(secrets().resolve(VenueSecrets.TRADER + ".password"));
             Files.deleteIfExists(secrets().resolve(VenueSecrets.OTHER_TRADER + ".password"));
+            Files.deleteIfExists(emergencyPassword());
             Files.delete(firstPassword());
         }
     }

@@ -52,7 +52,8 @@ public final class VenueHosts
     public static boolean isHostName(final String host)
     {
         return host.matches("\\p{Alnum}[\\p{Alnum}.-]{0,252}") && URI.create("http://" + host).getHost() != null &&
-            !Set.of(NewVenue.AUTHORITY, "secrets", "data", "logs", VenueFolder.SHARDS).contains(host);
+            !Set.of(NewVenue.AUTHORITY, "secrets", "data", "logs", VenueFolder.SHARDS, HostLists.MONITORING)
+            .contains(host);
     }
 
     private List<VenueFolder> folders() throws IOException
@@ -107,7 +108,7 @@ public final class VenueHosts
         }
     }
 
-    /** The client gateways of all hosts, on which they serve without TLS. */
+    /** The client gateways of all hosts. Their addresses say http, also where they serve only TLS. */
     public List<URI> clientGateways() throws IOException
     {
         final List<URI> urls = new ArrayList<>();
@@ -244,6 +245,7 @@ public final class VenueHosts
         {
             tunnels.write();
         }
+        HostLists.write(directory);
     }
 
     private static boolean isCopying(
