@@ -186,6 +186,7 @@ public final class GavelNode implements AutoCloseable
         retention = openRetention(format);
         driver = recovery.launch(() -> contexts.launch(authenticator, credentials, strictness, figures.hops(),
             room::takeNotice, retention, figures::behaviourVersion));
+        driverDirectory.closeToOthers();
         DriverCounters.keepMapped(driver.mediaDriver().context(), driver.archive().context());
         powerCuts.onLaunched();
         watchMachine(contexts.logClock(), state);

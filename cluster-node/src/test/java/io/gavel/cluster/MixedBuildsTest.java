@@ -1,20 +1,25 @@
 package io.gavel.cluster;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.engine.Behaviour;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.schema.RejectReason;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.Properties;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Properties;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Nodes of two builds side by side, the activation of what only one knows, and builds that never go together. */
 @Tag("slow")
@@ -28,7 +33,7 @@ class MixedBuildsTest
         new NodeBuild("0000000b", NOW.major() + 1, NodeBuild.newestBehaviour());
 
     @Test
-    void shouldUpgradeNodeByNodeAndStopAnOlderBuildAfterTheActivation()
+    void shouldUpgradeNodeByNodeAndStopAnOlderBuildAfterTheActivation() throws IOException
     {
         try (TestCluster cluster = TestCluster.launch(NOW))
         {
@@ -52,6 +57,8 @@ class MixedBuildsTest
                 assertEquals(2, cluster.statusLong(i, "behaviourVersionMax"));
                 assertEquals(NEXT.id(), cluster.statusText(i, "build"));
                 assertEquals("page-cache", cluster.statusText(i, "durability"));
+                assertEquals("rwx------", PosixFilePermissions.toString(
+                    Files.getPosixFilePermissions(Path.of(cluster.node(i).context().aeronDir()))));
             }
 
             final int old = (cluster.leader() + 1) % 3;

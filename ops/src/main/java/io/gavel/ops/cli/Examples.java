@@ -19,8 +19,8 @@ public final class Examples
         sandbox market.yaml --speed 0 --seed 7
         sandbox --replay morning.itch --speed 60 --for 60s
         init venue
-        init venue --hosts host1,host2,host3
-        init venue --hosts host1,host2,host3 --standby far1,far2,far3 --wireguard
+        init venue --hosts host1,host2,host3 --backup /mnt/backup
+        init venue --hosts host1,host2,host3 --standby far1,far2,far3 --no-backup --private-network
         up venue
         up venue/host1 --for 60s
         down
