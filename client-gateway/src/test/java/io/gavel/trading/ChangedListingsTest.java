@@ -1,5 +1,6 @@
 package io.gavel.trading;
 
+import io.gavel.client.Collar;
 import io.gavel.client.CorporateActionDesk;
 import io.gavel.client.CorporateActionDesk.Payment;
 import io.gavel.client.LedgerDesk;
@@ -64,7 +65,7 @@ class ChangedListingsTest extends TwoTradersOnANode
         final CorporateActionDesk actions = venue.operator().corporateActions();
         final long payer = other.accountId();
         done(venue.operator().addAsset("FB", 0));
-        done(venue.operator().addInstrument("FB", "FB", "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+        done(venue.operator().addInstrument("FB", "FB", "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE));
         done(venue.operator().deposit(payer, "FB", BigDecimal.TEN));
         other.sdk().placeOrder(NewOrder.limit("FB", Side.SELL, 5, "30").account(payer)).join();
         Awaitility.await().atMost(Duration.ofSeconds(60))
@@ -98,7 +99,7 @@ class ChangedListingsTest extends TwoTradersOnANode
         assertTrue(ok(client.v1("GET", "/v1/transfers", "")).at("/transfers/2/assetId").isMissingNode());
         final int metaId = ok(client.v1("GET", "/v1/transfers?assetIds=true", "")).at("/transfers/2/assetId").asInt();
         done(venue.operator().addAsset("FB", 0));
-        done(venue.operator().addInstrument("FB", "FB", "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+        done(venue.operator().addInstrument("FB", "FB", "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE));
         done(venue.operator().deposit(trader.accountId(), "FB", BigDecimal.ONE));
         Awaitility.await().atMost(Duration.ofSeconds(60))
             .until(() -> info("").findValuesAsString("symbol").contains("FBUSD"));

@@ -21,9 +21,9 @@ public record OutsideSystems(NewKey custodian, NewKey signUp)
     {
         final NewKey custodian = add(venue, "bank", Role.CUSTODIAN);
         final int id = custodian.key().participantId();
-        done(venue.funding().setTerms(new FundingTerms("USD", id, BigDecimal.TEN, BigDecimal.ONE,
+        done(venue.funding().setTermsAlone(new FundingTerms("USD", id, BigDecimal.TEN, BigDecimal.ONE,
             BigDecimal.valueOf(10_000), BigDecimal.valueOf(5_000), Duration.ZERO, BigDecimal.valueOf(1_000_000))));
-        done(venue.funding().setTerms(
+        done(venue.funding().setTermsAlone(
             new FundingTerms("BTC", id, BigDecimal.ZERO, BigDecimal.ZERO, null, null, Duration.ofDays(1), null)));
         return new OutsideSystems(custodian, add(venue, "sign-up", Role.ONBOARDING));
     }

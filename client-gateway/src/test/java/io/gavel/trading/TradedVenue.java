@@ -1,6 +1,7 @@
 package io.gavel.trading;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.Collar;
 import io.gavel.client.Courier;
 import io.gavel.client.FeeRates;
 import io.gavel.client.FundingDesk;
@@ -185,8 +186,9 @@ public final class TradedVenue implements AutoCloseable
         {
             done(operator.shards().move("AAPL", 1));
         }
-        done(operator().addInstrument("AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE));
-        done(operator().addInstrument("BTC/USD", "BTC", "USD", new BigDecimal("0.1"), new BigDecimal("0.001")));
+        done(operator().addInstrument("AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE));
+        done(operator().addInstrument(
+            "BTC/USD", "BTC", "USD", new BigDecimal("0.1"), new BigDecimal("0.001"), Collar.NONE));
         done(operator().ledger().setFeeAccount(done(operator().addAccount(0))));
         done(operator().ledger().setFees(new FeeRates(GavelOperator.NO_PARTICIPANT, 0, 1_000, 2_000, 1_000)));
         done(operator().addParticipant("web", core.password(), Role.GATEWAY));

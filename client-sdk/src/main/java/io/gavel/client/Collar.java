@@ -15,6 +15,12 @@ import java.time.Duration;
  */
 public record Collar(BigDecimal referencePrice, int staticBandBps, int dynamicBandBps, Duration pause)
 {
+    /** What a new instrument gets: a trade more than 10% from the last one pauses trading for two minutes. */
+    public static final Collar DEFAULT = new Collar(null, 0, 1_000, Duration.ofMinutes(2));
+
+    /** No bands, so that a market order trades at any price. */
+    public static final Collar NONE = new Collar(null, 0, 0, Duration.ZERO);
+
     private static final int BAND_BPS_MAX = 9_999;
 
     /** Checks the bands; throws {@link IllegalArgumentException} where a band or the pause is out of bounds. */

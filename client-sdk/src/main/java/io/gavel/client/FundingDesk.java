@@ -17,6 +17,7 @@ import io.gavel.schema.RequestWithdrawalEncoder;
 import io.gavel.schema.RestateWithdrawalEncoder;
 import io.gavel.schema.SetFundingTermsEncoder;
 import io.gavel.venue.Asset;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Why;
 
 import java.math.BigDecimal;
@@ -155,8 +156,23 @@ public final class FundingDesk
         }
     }
 
-    /** An operator gives an asset a custodian and terms, or changes them. */
+    /**
+     * An operator gives an asset a custodian and terms, or changes them. From behaviour 23 on, terms that name a
+     * custodian also turn two-person control on. They are rejected as INVALID_FUNDING_TERMS unless three operators
+     * have logons of their own, and a venue with shards has its couriers' logon.
+     */
     public CommandFuture<AdminReport> setTerms(final FundingTerms terms)
+    {
+        return setTerms(terms, core.behaviourVersion() >= Feature.CONTROLLED_CUSTODY.behaviour());
+    }
+
+    /** The same without turning two-person control on. While it is off, one operator can pay out alone. */
+    public CommandFuture<AdminReport> setTermsAlone(final FundingTerms terms)
+    {
+        return setTerms(terms, false);
+    }
+
+    private CommandFuture<AdminReport> setTerms(final FundingTerms terms, final boolean beginsControl)
     {
         final Asset asset = core.asset(terms.asset());
         AdminChecks.check(terms.minimum() != null && terms.fee() != null, "the minimum or the fee is missing");
@@ -169,7 +185,7 @@ public final class FundingDesk
             .custodianDayLimitMinor(limitMinor(terms.custodianDayLimit(), asset, "custodian's daily amount"))
             .destinationWaitNs(
             AdminChecks.nanosOrZero(terms.destinationWait(), Duration.ofNanos(1), WAIT_MAX, "waiting time"))
-            .why(why), null);
+            .beginsControl((short)(beginsControl ? 1 : 0)).why(why), null);
     }
 
     private static long limitMinor(final BigDecimal amount, final Asset asset, final String what)

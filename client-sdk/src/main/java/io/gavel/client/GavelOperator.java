@@ -8,6 +8,7 @@ import io.gavel.schema.LiftLeaseEncoder;
 import io.gavel.schema.SetCapacityEncoder;
 import io.gavel.schema.SetStrictEncoder;
 import io.gavel.venue.Asset;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Lei;
 import io.gavel.venue.Listing;
 import io.gavel.venue.OrderParties;
@@ -266,7 +267,8 @@ public final class GavelOperator
     }
 
     /**
-     * Lists an instrument. A tick of one lot has to be worth a whole number of the quote asset's smallest unit.
+     * Lists an instrument with {@link Collar#DEFAULT}, or before behaviour 23 without a collar. A tick of one lot has
+     * to be worth a whole number of the quote asset's smallest unit.
      *
      * @param symbol   up to 16 of A-Z, 0-9, '.', '-' and '/'; from behaviour 8 on, any of {@link Symbols}.
      * @param base     symbol of the asset that is bought and sold.
@@ -278,17 +280,30 @@ public final class GavelOperator
     public CompletableFuture<AdminReport> addInstrument(
         final String symbol, final String base, final String quote, final BigDecimal tickSize, final BigDecimal lotSize)
     {
+        final boolean takesCollar = core.behaviourVersion() >= Feature.LISTED_COLLARS.behaviour();
+
+        return addInstrument(symbol, base, quote, tickSize, lotSize, takesCollar ? Collar.DEFAULT : Collar.NONE);
+    }
+
+    /** The same with another collar. Any but {@link Collar#NONE} needs behaviour 23. */
+    public CompletableFuture<AdminReport> addInstrument(
+        final String symbol, final String base, final String quote, final BigDecimal tickSize, final BigDecimal lotSize,
+        final Collar collar)
+    {
         AdminChecks.symbol(symbol);
         AdminChecks.check(tickSize != null && lotSize != null, "the tick size or the lot size is missing");
         final Asset baseAsset = asset(base);
         final long ticks = AdminChecks.tickSize(tickSize);
         final long lots = AdminChecks.lotSize(lotSize, baseAsset);
         final Asset quoteAsset = asset(quote);
+        final Listing listing = new Listing(0, symbol, baseAsset, quoteAsset, ticks, lots);
         final CompletableFuture<AdminReport> answer = submitSymbol(symbol,
             core.about(baseAsset, core.about(quoteAsset, message(new AddInstrumentEncoder()))).tickSize(ticks)
-            .lotSize(lots).baseAssetId(baseAsset.assetId()).quoteAssetId(quoteAsset.assetId()).symbol(symbol).why(why));
-        return core.cache().get(symbol) == null ? answer :
-            rebinding(answer, new Listing(0, symbol, baseAsset, quoteAsset, ticks, lots));
+            .lotSize(lots).baseAssetId(baseAsset.assetId()).quoteAssetId(quoteAsset.assetId()).symbol(symbol).why(why)
+            .referencePriceTicks(OrderChecks.ticksOrNone(collar.referencePrice(), listing))
+            .staticBandBps(collar.staticBandBps()).dynamicBandBps(collar.dynamicBandBps())
+            .pauseNs(collar.pause().toNanos()));
+        return core.cache().get(symbol) == null ? answer : rebinding(answer, listing);
     }
 
     /** Binds a symbol to the id in an answer. The venue tells every session of it, but only after the answer. */

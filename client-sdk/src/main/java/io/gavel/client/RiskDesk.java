@@ -6,6 +6,7 @@ import io.gavel.schema.*;
 import io.gavel.schema.SetWorthLimitEncoder;
 import io.gavel.schema.WorthType;
 import io.gavel.venue.Asset;
+import io.gavel.venue.LimitKind;
 import io.gavel.venue.Listing;
 import java.util.concurrent.CompletableFuture;
 
@@ -30,8 +31,11 @@ public final class RiskDesk
     {
         checkLimit(limit);
         final Listing instrument = limit.symbol() == null ? null : operator.instrument(limit.symbol());
-        return operator.submit(operator.core().about(instrument, message(new SetLimitEncoder())).value(limit.value())
+        final Asset asset = limit.asset() == null ? null : operator.asset(limit.asset());
+        final SetLimitEncoder command = operator.core().about(instrument, message(new SetLimitEncoder()));
+        return operator.submit(operator.core().about(asset, command).value(limit.value())
             .ownerId(limit.ownerId()).instrumentId(instrument == null ? 0 : instrument.instrumentId())
+            .assetId(asset == null ? 0 : asset.assetId())
             .burst(limit.burst()).scope(limit.scope()).limitType(limit.type()).why(operator.why()));
     }
 
@@ -71,6 +75,10 @@ public final class RiskDesk
         AdminChecks.check(type != LimitType.CL_ORD_ID_WINDOW ||
             limit.scope() == Scope.PARTICIPANT && limit.symbol() == null && limit.value() != 0,
             type + " is for a participant, takes no symbol, and keeps at least 1 id");
+        final boolean takesAsset = LimitKind.of(type).isInMoney() && limit.symbol() == null;
+        AdminChecks.check(takesAsset || limit.asset() == null, "only a notional for each instrument takes an asset");
+        AdminChecks.check(!takesAsset || isCleared || limit.asset() != null,
+            type + " " + limit.value() + " has no currency: name it by in(asset), or an instrument by on(symbol)");
         final boolean hasBurst = type == LimitType.ORDER_RATE && !isCleared;
         AdminChecks.check(hasBurst ? limit.burst() >= 1 && limit.burst() <= BURST_MAX : limit.burst() == 0,
             "burst " + limit.burst() + ": expected " + (hasBurst ? "1 to " + BURST_MAX : "0 for " + type));

@@ -171,7 +171,7 @@ class ChangedInstrumentsTest
         assertEquals(RejectReason.INSTRUMENT_DELISTED, place(trader, Side.BUY, "10").rejectReason());
         assertEquals(List.of(), trader.now(trader.client().tradingStates()).instruments());
 
-        done(operator.addInstrument(SYMBOL, SYMBOL, "USD", NICKEL, BigDecimal.ONE));
+        done(operator.addInstrument(SYMBOL, SYMBOL, "USD", NICKEL, BigDecimal.ONE, Collar.NONE));
         trader.run();
         assertEquals(200, place(trader, Side.BUY, "10").priceTicks());
         assertEquals(

@@ -158,7 +158,7 @@ class IpcTest
         final GavelOperator calls = operator.operator();
         done(calls.addAsset("USD", 2));
         done(calls.addAsset("AAPL", 0));
-        done(calls.addInstrument("AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+        done(calls.addInstrument("AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE));
         final long accountId =
             done(calls.addAccount((int)done(calls.addParticipant("alice", TradingVenue.PASSWORD, Role.TRADER))));
         done(calls.deposit(accountId, "USD", BigDecimal.valueOf(TradingVenue.CASH)));

@@ -118,9 +118,11 @@ class OperatorDesksTest
             new SetLimitDecoder(), operator.risk().setLimit(lots.on("LOTS")));
         assertSent("|value=-1|ownerId=3|instrumentId=0|burst=0|scope=ACCOUNT|limitType=MAX_ORDER_LOTS|why=test",
             new SetLimitDecoder(), operator.risk().setLimit(lots.cleared()));
-        assertSent("|value=125000|ownerId=7|instrumentId=0|burst=0|scope=PARTICIPANT|limitType=MAX_DAY_NOTIONAL|" +
+        assertSent("|value=125000|ownerId=7|instrumentId=2|burst=0|scope=PARTICIPANT|limitType=MAX_DAY_NOTIONAL|" +
             "why=test", new SetLimitDecoder(), operator.risk().setLimit(
-            RiskLimit.of(Scope.PARTICIPANT, 7, LimitType.MAX_DAY_NOTIONAL, 125_000)));
+            RiskLimit.of(Scope.PARTICIPANT, 7, LimitType.MAX_DAY_NOTIONAL, 125_000).on("LOTS")));
+        assertThrows(IllegalArgumentException.class,
+            () -> operator.risk().setLimit(RiskLimit.of(Scope.PARTICIPANT, 7, LimitType.MAX_DAY_NOTIONAL, 125_000)));
         final RiskLimit rate = RiskLimit.orderRate(Scope.PARTICIPANT, 7, 100, 20);
         assertSent("|value=100|ownerId=7|instrumentId=0|burst=20|scope=PARTICIPANT|limitType=ORDER_RATE|why=test",
             new SetLimitDecoder(), operator.risk().setLimit(rate));

@@ -162,7 +162,8 @@ class QueriesTest
             final LimitReplyEncoder reply = new LimitReplyEncoder()
                 .wrapAndApplyHeader(out, 0, new MessageHeaderEncoder())
                 .correlationId(correlationId).nextRow(next);
-            reply.limitsCount(1).next().value(value).burst(burst).instrumentId(instrumentId).limitType(type);
+            reply.limitsCount(1).next().value(value).burst(burst).instrumentId(instrumentId).limitType(type)
+                .assetId(0);
             return HEADER + reply.encodedLength();
         });
     }

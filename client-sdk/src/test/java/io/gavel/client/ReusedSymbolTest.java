@@ -53,8 +53,8 @@ class ReusedSymbolTest
         final FundingDesk desk = staff.client().funding();
         final FundingTerms terms = new FundingTerms("FB", custodian, ONE, ONE, null, null, Duration.ZERO, null);
 
-        assertRejected(staff, List.of(desk.setTerms(terms)));
-        done(staff, desk.setTerms(terms));
+        assertRejected(staff, List.of(desk.setTermsAlone(terms)));
+        done(staff, desk.setTermsAlone(terms));
         assertEquals(List.of("FB"), staff.now(desk.assets()).stream().map(each -> each.asset().symbol()).toList());
     }
 

@@ -157,7 +157,7 @@ final class SimulatedClient
         now(operator.addAsset(symbol, 0));
         now(client.assets());
         assertEquals(RejectReason.NONE, now(operator.addInstrument(
-            symbol, symbol, "USD", new BigDecimal(tickSize), BigDecimal.valueOf(lotSize))).rejectReason());
+            symbol, symbol, "USD", new BigDecimal(tickSize), BigDecimal.valueOf(lotSize), Collar.NONE)).rejectReason());
     }
 
     /** The process is gone, and with it everything but the file; its session stays open at the venue. */

@@ -45,7 +45,7 @@ final class TradingVenue implements AutoCloseable
     {
         done(operator.operator().addAsset(symbol, 0));
         done(operator.operator().addInstrument(
-            symbol, symbol, "USD", new BigDecimal(tickSize), BigDecimal.valueOf(lotSize)));
+            symbol, symbol, "USD", new BigDecimal(tickSize), BigDecimal.valueOf(lotSize), Collar.NONE));
     }
 
     private long addBroker(final String name)

@@ -106,7 +106,8 @@ final class VenueClient implements AutoCloseable, EgressListener
         addAsset(symbol, 0);
         new AddInstrumentEncoder().wrapAndApplyHeader(buffer, 0, headerEncoder)
             .clientSeq(nextClientSeq).tickSize(10_000_000_000L).lotSize(1).baseAssetId((int)resultId)
-            .quoteAssetId(USD).symbol(symbol).why("test");
+            .quoteAssetId(USD).symbol(symbol).why("test")
+            .referencePriceTicks(0).pauseNs(0).staticBandBps(0).dynamicBandBps(0);
         return command(AddInstrumentEncoder.BLOCK_LENGTH);
     }
 
@@ -176,7 +177,7 @@ final class VenueClient implements AutoCloseable, EgressListener
     {
         new SetLimitEncoder().wrapAndApplyHeader(buffer, 0, headerEncoder)
             .clientSeq(nextClientSeq).value(ordersPerSecond).ownerId(participantId).instrumentId(0).burst(burst)
-            .scope(Scope.PARTICIPANT).limitType(LimitType.ORDER_RATE).why("test");
+            .scope(Scope.PARTICIPANT).limitType(LimitType.ORDER_RATE).why("test").assetId(0);
         command(SetLimitEncoder.BLOCK_LENGTH);
     }
 

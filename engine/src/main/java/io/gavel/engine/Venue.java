@@ -41,8 +41,9 @@ public final class Venue
     private final Orders orders = new Orders(participants.ids());
     private final Sessions sessions = new Sessions();
     private final Markets markets = new Markets();
-    private final LimitTable accountLimits = new LimitTable(accounts.ids(), this::mayTakeTurns);
-    private final LimitTable participantLimits = new LimitTable(participants.ids(), this::mayTakeTurns);
+    private final LimitTable accountLimits = new LimitTable(accounts.ids(), this::mayTakeTurns, this::quoteAssetOf);
+    private final LimitTable participantLimits =
+        new LimitTable(participants.ids(), this::mayTakeTurns, this::quoteAssetOf);
     private final Exposures accountExposures = new Exposures();
     private final Exposures participantExposures = new Exposures();
     private final WorthLimits accountWorth;
@@ -228,6 +229,11 @@ public final class Venue
     }
 
     // A sandbox's clock stands still, so a shard's turn at a shared order rate would never come.
+    private int quoteAssetOf(final int instrumentId)
+    {
+        return instruments.get(instrumentId).quoteAssetId();
+    }
+
     private boolean mayTakeTurns()
     {
         return shards.hasPulse && behaviour.has(Feature.STRICT_SHARES);

@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.risk.LimitTable;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.ActivateBehaviourEncoder;
 import io.gavel.schema.AddApiKeyEncoder;
@@ -122,18 +123,20 @@ public final class AdminEncoder
             .instrumentId(instrument).auctionNs(auctionNs).why(commands.why));
     }
 
+    /** @param target as in {@link LimitTable}. */
     int setLimit(
         final long seq,
         final Scope scope,
         final long owner,
-        final int instrument,
+        final int target,
         final LimitType type,
         final long value,
         final int burst)
     {
-        return commands.end(new SetLimitEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).scope(scope)
-            .ownerId(owner).instrumentId(instrument).limitType(type).value(value).burst(burst).why(commands.why)
-            );
+        final SetLimitEncoder command = new SetLimitEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+            .scope(scope).ownerId(owner).instrumentId(LimitTable.instrumentIdOf(target)).limitType(type).value(value)
+            .burst(burst).why(commands.why).assetId(LimitTable.assetIdOf(target));
+        return target < 0 ? MessageHeaderEncoder.ENCODED_LENGTH + command.encodedLength() : commands.end(command);
     }
 
     int kill(final long seq, final Scope scope, final long owner)

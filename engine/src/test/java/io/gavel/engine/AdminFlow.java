@@ -1,12 +1,15 @@
 package io.gavel.engine;
 
 import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.risk.LimitTable;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradingPhase;
+import io.gavel.venue.Feature;
+import io.gavel.venue.LimitKind;
 
 import java.math.BigDecimal;
 
@@ -164,7 +167,12 @@ final class AdminFlow
             case ORDER_RATE -> 1_000 + dice(100_000);
             default -> dice(2);
         };
-        return admin.setLimit(seq, scope, owner, instrument, type, value, 1 + dice(100));
+        final Venue venue = flow.exchange.venue();
+        final boolean namesAsset = 0 == instrument && LimitKind.of(type).isInMoney() &&
+            venue.behaviour().has(Feature.LIMIT_CURRENCIES) && 0 == dice(3);
+        final int target = !namesAsset ? instrument :
+            LimitTable.eachOf(venue.instruments().at(1 + dice(venue.instruments().count())).quoteAssetId());
+        return admin.setLimit(seq, scope, owner, target, type, value, 1 + dice(100));
     }
 
     /** Any scope. */

@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.risk.LimitTable;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.Role;
@@ -42,8 +43,8 @@ final class GoldenAdmin
             case "halt" -> encoder.halt(seq, instrument);
             case "resume-trading" -> encoder.resumeTrading(seq, instrument, number(named, "auction", 0));
             case "limit" -> encoder.setLimit(seq, Scope.valueOf(plain.get(0)), Long.parseLong(plain.get(1)),
-                instrument, LimitType.valueOf(plain.get(2)), Long.parseLong(plain.get(3)),
-                (int)number(named, "burst", 0));
+                named.containsKey("asset") ? LimitTable.eachOf((int)number(named, "asset", 0)) : instrument,
+                LimitType.valueOf(plain.get(2)), Long.parseLong(plain.get(3)), (int)number(named, "burst", 0));
             case "kill" -> encoder.kill(seq, Scope.valueOf(plain.get(0)), number(named, "owner", 0));
             case "release" -> encoder.release(seq, Scope.valueOf(plain.get(0)), number(named, "owner", 0));
             case "status" -> encoder.setAccountStatus(

@@ -73,7 +73,8 @@ final class MarketReplyText
                 limits.wrapAndApplyHeader(buffer, offset, header);
                 text.append("LimitReply next=").append(limits.nextRow());
                 limits.limits().forEach((row) -> text.append(" [").append(row.limitType()).append(" i")
-                    .append(row.instrumentId()).append(' ').append(row.value()).append(']'));
+                    .append(row.instrumentId()).append(' ').append(row.value())
+                    .append(row.assetId() > 0 ? " asset=" + row.assetId() : "").append(']'));
             }
             case GroupReplyDecoder.TEMPLATE_ID ->
             {

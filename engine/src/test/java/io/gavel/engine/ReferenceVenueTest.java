@@ -109,13 +109,7 @@ class ReferenceVenueTest
     // Time goes by in steps no shorter than what there is between two looks at the price, if no order ends by it.
     private static void compareIndicative(final ReferenceVenue venue, final DrivenVenue driven, final String where)
     {
-        final List<ReferenceAuction.Order> orders = new ArrayList<>();
-        for (final Side side : List.of(Side.BUY, Side.SELL))
-        {
-            venue.book(side).forEach((order) ->
-                orders.add(new ReferenceAuction.Order(order.id(), side, order.price(), order.open(), 0)));
-        }
-        final ReferenceAuction.Result result = ReferenceAuction.uncross(orders, driven.referencePrice());
+        final ReferenceAuction.Result result = ReferenceAuction.uncross(venue.auctionOrders(), driven.referencePrice());
         assertEquals(new ReferenceAuction.Result(
             result.price(), result.volume(), result.surplus(), result.surplusSide(), List.of()),
             driven.indicative(), () -> where + ", the price of an auction");

@@ -3,6 +3,7 @@ package io.gavel.gateway;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.Collar;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.NewOrder;
@@ -87,7 +88,7 @@ class GatewayFailoverTest
             done(operator.operator().addAsset("USD", 2));
             done(operator.operator().addAsset("AAPL", 0));
             done(operator.operator().addInstrument(
-                "AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+                "AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE));
             final long participant =
                 done(operator.operator().addParticipant("alice", "secret".toCharArray(), Role.TRADER));
             accountId = done(operator.operator().addAccount((int)participant));

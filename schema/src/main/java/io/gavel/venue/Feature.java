@@ -185,6 +185,14 @@ public enum Feature
     DEPOSITS_ACROSS_CUSTODIANS(22),
     /** The leader keeps the commands of a participant who floods the venue out of the log, and logs their count. */
     THROTTLING(23),
+    /** A notional for each instrument names its asset, and allows no order in an asset for which there is none. */
+    LIMIT_CURRENCIES(23),
+    /** An instrument is listed together with its collar. */
+    LISTED_COLLARS(23),
+    /** Nothing trades outside the static band, whenever its orders were accepted. */
+    BANDED_TRADES(23),
+    /** Funding terms that name a custodian can begin two-person control. */
+    CONTROLLED_CUSTODY(23),
     /** A repeated identity check does not undo a later decision. */
     REMEMBERED_CHECKS(12);
 

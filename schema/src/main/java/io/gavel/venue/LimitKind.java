@@ -40,6 +40,11 @@ public record LimitKind(Unit unit, int firstBehaviour)
         return Unit.LOTS == unit;
     }
 
+    public boolean isInMoney()
+    {
+        return Unit.MONEY == unit;
+    }
+
     /** How converted lots are rounded, so that the limit does not get looser. Each limit in lots is a maximum. */
     public RoundingMode rounding()
     {

@@ -21,6 +21,10 @@
         <field name="quoteAssetId" id="5" type="int32" description="what it is paid in"/>
         <field name="symbol" id="6" type="Symbol"/>
         <field name="why" id="7" type="Why"/>
+        <field name="referencePriceTicks" id="8" type="int64" sinceVersion="24" description="this and the next three are its first collar, as in SetCollar; CollarSet is emitted unless all are 0"/>
+        <field name="pauseNs" id="9" type="int64" sinceVersion="24"/>
+        <field name="staticBandBps" id="10" type="int32" sinceVersion="24"/>
+        <field name="dynamicBandBps" id="11" type="int32" sinceVersion="24"/>
     </sbe:message>
 
     <sbe:message name="AddParticipant" id="2" description="With the verifier of its password as in RFC 5802 (SCRAM-SHA-256); resultId the participantId">
@@ -219,6 +223,7 @@
         <field name="scope" id="6" type="Scope" description="ACCOUNT or PARTICIPANT"/>
         <field name="limitType" id="7" type="LimitType"/>
         <field name="why" id="8" type="Why"/>
+        <field name="assetId" id="9" type="int32" sinceVersion="24" description="of a notional for each instrument: the quote asset in which it counts, or 0 to take away those of all assets; else 0"/>
     </sbe:message>
     <sbe:message name="SetWorthLimit" id="105" sinceVersion="21" description="Sets a limit of an account or a participant over all instruments of one quote asset">
         <field name="clientSeq" id="1" type="int64"/>
@@ -622,6 +627,7 @@
         <field name="assetId" id="8" type="int32"/>
         <field name="custodianId" id="9" type="int32" description="the participant; -1 for none, which stops new withdrawals"/>
         <field name="why" id="10" type="Why"/>
+        <field name="beginsControl" id="11" type="uint8" sinceVersion="24" description="1 where terms that name a custodian turn two-person control on, unless it is"/>
     </sbe:message>
 
     <sbe:message name="AddDestination" id="57" sinceVersion="11" description="Registers where the sender may withdraw to; resultId the log time of the registration, also of an earlier one">

@@ -470,6 +470,7 @@
             <field name="burst" id="5" type="int32" description="of ORDER_RATE; else 0"/>
             <field name="instrumentId" id="6" type="int32" description="0 for every instrument"/>
             <field name="limitType" id="7" type="LimitType"/>
+            <field name="assetId" id="8" type="int32" sinceVersion="24" description="of a notional for each instrument of this quote asset; else 0"/>
         </group>
     </sbe:message>
     <sbe:message name="WorthLimitReply" id="111" sinceVersion="21" description="One page of worth limits, which may be empty although more follow">

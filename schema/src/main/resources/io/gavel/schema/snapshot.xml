@@ -323,7 +323,7 @@
             <field name="value" id="3" type="int64"/>
             <field name="arrivalNs" id="4" type="int64" description="of ORDER_RATE: theoretical arrival time; of MAX_OPEN_ORDERS: a bit for each other shard where the owner may be above his share, and from bit 16 on the change that last lowered it"/>
             <field name="ownerId" id="5" type="int32"/>
-            <field name="instrumentId" id="6" type="int32"/>
+            <field name="instrumentId" id="6" type="int32" description="0 for each; from version 24, minus an asset's id for each that is priced in it"/>
             <field name="burst" id="7" type="int32"/>
             <field name="limitType" id="8" type="LimitType"/>
         </group>

@@ -94,7 +94,7 @@
         <validValue name="MIN_QTY_UNFILLABLE">8</validValue>
         <validValue name="GTD_ENDED">9</validValue>
         <validValue name="AUCTION_ENDED" description="good for an auction only, which is over">10</validValue>
-        <validValue name="VOLATILITY_PAUSE" description="the next trade would have left the dynamic band">11</validValue>
+        <validValue name="VOLATILITY_PAUSE" description="the next trade would have left the dynamic band, which pauses trading; from version 24 also the static band, which does not">11</validValue>
         <validValue name="MASS_CANCEL">12</validValue>
         <validValue name="KILL_SWITCH">13</validValue>
         <validValue name="DISCONNECTED">14</validValue>
@@ -304,9 +304,9 @@
         <validValue name="STOP_WOULD_TRIGGER" description="The stop order would trigger at once, because the last trade has reached its stop price, and its option stopMustWait forbids that.">97</validValue>
         <validValue name="RESTRICTED_INSTRUMENT" description="The account or the participant may not trade this instrument, because the limit RESTRICTED is set.">87</validValue>
         <validValue name="ORDER_LOTS_LIMIT" description="The order exceeds the limit MAX_ORDER_LOTS.">88</validValue>
-        <validValue name="ORDER_NOTIONAL_LIMIT" description="The order exceeds the limit MAX_ORDER_NOTIONAL.">89</validValue>
+        <validValue name="ORDER_NOTIONAL_LIMIT" description="The order exceeds the limit MAX_ORDER_NOTIONAL, or its owner has that limit only in other currencies.">89</validValue>
         <validValue name="DAY_LOTS_LIMIT" description="The order would exceed the limit MAX_DAY_LOTS.">90</validValue>
-        <validValue name="DAY_NOTIONAL_LIMIT" description="The order would exceed the limit MAX_DAY_NOTIONAL or MAX_DAY_WORTH.">91</validValue>
+        <validValue name="DAY_NOTIONAL_LIMIT" description="The order would exceed the limit MAX_DAY_NOTIONAL or MAX_DAY_WORTH, or its owner has MAX_DAY_NOTIONAL only in other currencies.">91</validValue>
         <validValue name="POSITION_LIMIT" description="The order would exceed the limit MAX_POSITION_LOTS.">92</validValue>
         <validValue name="OPEN_ORDERS_LIMIT" description="The order would exceed the limit MAX_OPEN_ORDERS or MAX_OPEN_WORTH.">93</validValue>
         <validValue name="INVALID_TIMEOUT" description="A duration is neither 0 nor within its range. The range is 5 seconds to 1 hour for the grace time of cancel on disconnect, and 1 second to 1 hour for a dead man's timer. A pass of staff lasts up to 1 hour, and an auction up to a day.">94</validValue>
@@ -331,7 +331,7 @@
         <validValue name="INVALID_GROUP" description="The number of the group of instruments is not 0 to 255.">104</validValue>
         <validValue name="INVALID_PHASE" description="The phase is unknown, or is HALTED or VOLATILITY_AUCTION, which an operator can't set as a phase.">105</validValue>
         <validValue name="INVALID_COLLAR" description="A price band is not 0 to 9,999 basis points. Or a dynamic band has no length for its pause, the pause is longer than a day, or the reference price is not a valid price.">106</validValue>
-        <validValue name="INVALID_LIMIT" description="The risk limit's type is unknown, or its value is out of range. No value may be below -1, a worth limit may be at most 2^62, and RESTRICTED at most 1. A rate and a burst must be 1 to 1,000,000, except that a rate of 0 stops all orders. A limit on the rate or the number of orders can't be set for a single instrument.">107</validValue>
+        <validValue name="INVALID_LIMIT" description="The risk limit's type is unknown, or its value is out of range. No value may be below -1, a worth limit may be at most 2^62, and RESTRICTED at most 1. A rate and a burst must be 1 to 1,000,000, except that a rate of 0 stops all orders. A limit on the rate or the number of orders can't be set for a single instrument. A notional needs either an instrument or an asset. Or an instrument would be the first that is priced in its asset, while somebody still has a notional without an asset.">107</validValue>
         <validValue name="INVALID_SCOPE" description="The command's scope, which says whom it applies to, is unknown. Or the scope is MARKET although the command sets a risk limit, or also names an account or a participant.">108</validValue>
         <validValue name="INVALID_FEES" description="A fee rate or a rebate is not 0 to 100,000 millionths. Or makers would get both a fee and a rebate, or the fee class is not 0 to 63.">109</validValue>
         <validValue name="NO_FEE_ACCOUNT" description="The venue has no account that receives fees. An operator must name one first.">110</validValue>
@@ -360,7 +360,7 @@
         <validValue name="SHARD_NOT_READY" description="A shard that the command needs is not ready. It is new and still getting its reference data, was restored and is not yet reconciled, or lacks too many changes of reference data. Or it was away, and may have missed a halt or a kill switch. Or the needed funds are on a shard that is out of reach.">141</validValue>
         <validValue name="INVALID_SHARD" description="There is no such shard. Or a shard that is to be added is not empty, has a malformed list of nodes, or finds no free range of order slots. Or a courier delivers something from a part of a shard's history that a restore has lost.">142</validValue>
         <validValue name="FUNDING_NOT_OFFERED" description="The asset can't be deposited or withdrawn through a custodian: it has no funding terms, or they name no custodian.">143</validValue>
-        <validValue name="INVALID_FUNDING_TERMS" description="The minimum withdrawal or the fee is not 0 to 2^60 minor units. Or a daily limit or the threshold for approvals is below -1, or the waiting time is not 0 to 365 days.">144</validValue>
+        <validValue name="INVALID_FUNDING_TERMS" description="The minimum withdrawal or the fee is not 0 to 2^60 minor units. Or a daily limit or the threshold for approvals is below -1, or the waiting time is not 0 to 365 days. Or the terms would begin two-person control, and the venue lacks three operators with logons of their own, or has shards and no courier's logon.">144</validValue>
         <validValue name="INVALID_REFERENCE" description="A payment's reference, a withdrawal's client id or an address is empty, or is not printable ASCII without spaces. Or the reference of an identity check contains an @.">145</validValue>
         <validValue name="REFERENCE_REUSED" description="A deposit with a different account or amount already has this reference. Or another custodian has already reported a deposit with the same reference, asset, account and amount. Or the withdrawal was already completed with a different reference. Or a withdrawal that is reported again after a restore has a different address, tag, fee or client id.">146</validValue>
         <validValue name="NO_WITHDRAWAL_RIGHT" description="The API key that the command names is not the trader's, has expired, or lacks the right to withdraw.">147</validValue>

@@ -5,6 +5,7 @@ import io.gavel.cluster.warmup.SetUpCommands;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.schema.*;
+import io.gavel.venue.LimitKind;
 import io.gavel.venue.SchemaVersion;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
@@ -78,7 +79,7 @@ public final class VenueCommands extends SetUpCommands
     {
         final SetLimitEncoder encoder = new SetLimitEncoder().wrapAndApplyHeader(buffer, 0, header);
         encoder.clientSeq(nextSeq()).value(value).ownerId(participantId).instrumentId(0).burst(burst)
-            .scope(Scope.PARTICIPANT).limitType(type).why(WHY);
+            .scope(Scope.PARTICIPANT).limitType(type).why(WHY).assetId(LimitKind.of(type).isInMoney() ? CURRENCY : 0);
         add(OPERATOR_SESSION, encoder.encodedLength());
     }
 

@@ -73,7 +73,7 @@ final class Customers implements AutoCloseable
         serviceKey = NewKey.hmac(venue.masterKey().sealingKey(), serviceId, KeyRights.TRADE, null, List.of());
         done(operator.addApiKey(serviceKey.key()));
         bankId = add("bank", Role.CUSTODIAN);
-        done(operator.funding().because("benchmark").setTerms(new FundingTerms(
+        done(operator.funding().because("benchmark").setTermsAlone(new FundingTerms(
             Shares.CURRENCY, bankId, BigDecimal.ONE, BigDecimal.ZERO, null, null, Duration.ZERO, null)));
         final int sellerId = add("seller", Role.TRADER);
         sellerAccountId = done(desk.addAccount(sellerId));

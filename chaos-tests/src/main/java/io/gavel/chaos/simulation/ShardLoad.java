@@ -118,11 +118,11 @@ final class ShardLoad
     {
         if (!"USD".equals(asset))
         {
-            done(admin().addInstrument(asset, asset, "USD", CENT, BigDecimal.ONE));
+            done(admin().addInstrument(asset, asset, "USD", CENT, BigDecimal.ONE, Collar.NONE));
         }
         if ("BBB".equals(asset))
         {
-            done(admin().addInstrument("BBB/EUR", asset, "EUR", CENT, BigDecimal.ONE));
+            done(admin().addInstrument("BBB/EUR", asset, "EUR", CENT, BigDecimal.ONE, Collar.NONE));
         }
         for (int id = 1; id < ACCOUNTS; id++)
         {
@@ -277,7 +277,8 @@ final class ShardLoad
             case 0 -> admin().addAccount(1 + dice(TRADERS + 3));
             case 1 -> admin().addParticipant("n" + names++, ("word" + names).toCharArray(), Role.TRADER);
             case 2 -> admin().addAsset("N" + names++, 0).thenCompose((added) -> operator.api().assets());
-            case 3 -> admin().addInstrument("I" + dice(2), asset(operator.api(), EUR), "USD", CENT, BigDecimal.ONE);
+            case 3 -> admin().addInstrument(
+                "I" + dice(2), asset(operator.api(), EUR), "USD", CENT, BigDecimal.ONE, Collar.NONE);
             case 4 -> admin().instruments().setTickAndLot(symbol, CENT.multiply(amount(2)), BigDecimal.ONE);
             case 5 -> symbol.startsWith("I") ? admin().instruments().delist(symbol) : admin().closeDay();
             case 6 -> admin().corporateActions().changeSymbol(asset(operator.api(), EUR + 1), "S" + names++, 0);

@@ -107,7 +107,7 @@ final class ShardPayments
     {
         final GavelClient operator = load.operator.api();
 
-        return operator.funding().setTerms(new FundingTerms(symbol(operator, assetId), BANK_ID, BigDecimal.ONE,
+        return operator.funding().setTermsAlone(new FundingTerms(symbol(operator, assetId), BANK_ID, BigDecimal.ONE,
             BigDecimal.valueOf(dice(3)), null, amount(2_000), Duration.ZERO, null));
     }
 

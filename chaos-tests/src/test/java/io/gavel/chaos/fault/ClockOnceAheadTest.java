@@ -1,6 +1,7 @@
 package io.gavel.chaos.fault;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.Collar;
 import io.gavel.client.CommandReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
@@ -166,7 +167,7 @@ class ClockOnceAheadTest
             final GavelOperator operator = client.operator();
             done(operator.addAsset("USD", 2));
             done(operator.addAsset("AAPL", 0));
-            done(operator.addInstrument("AAPL", "AAPL", "USD", ONE, ONE));
+            done(operator.addInstrument("AAPL", "AAPL", "USD", ONE, ONE, Collar.NONE));
             final int aliceId = (int)done(operator.addParticipant("alice", PASSWORD.toCharArray(), Role.TRADER));
             final long accountId = done(operator.addAccount(aliceId));
             done(operator.deposit(accountId, "USD", TEN));

@@ -42,7 +42,7 @@ class AnnouncedDebtsTest extends TwoShards
         final int id = (int)await(load.admin().addParticipant("bank", "secret".toCharArray(), Role.CUSTODIAN))
             .resultId();
         load.done(load.operator.api().funding()
-            .setTerms(new FundingTerms("AAA", id, ZERO, ZERO, null, null, Duration.ZERO, null)));
+            .setTermsAlone(new FundingTerms("AAA", id, ZERO, ZERO, null, null, Duration.ZERO, null)));
         bank = load.connect(id, false);
         await(bank.api().assets());
         load.done(bank.api().funding().reportDeposit("wire", 1, "AAA", TEN, PaymentStatus.CREDITED));

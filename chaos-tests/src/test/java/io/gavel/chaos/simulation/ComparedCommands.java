@@ -31,6 +31,7 @@ import io.gavel.schema.Scope;
 import io.gavel.schema.TradingPhase;
 import io.gavel.schema.WorthType;
 import io.gavel.venue.AdminCommand;
+import io.gavel.venue.LimitKind;
 import io.gavel.venue.Listing;
 import io.gavel.venue.OrderParties;
 
@@ -95,7 +96,8 @@ final class ComparedCommands
         calls.put(AdminCommand.ADD_ASSET, () -> admin.addAsset("N" + dice.below(2), 0));
         calls.put(AdminCommand.SET_OUTSIDE_ID, () -> admin.setOutsideId(dice.asset(), "X" + dice.below(3)));
         calls.put(AdminCommand.ADD_INSTRUMENT, () -> dice.oneIn(3) ? listAgain(dice.listing()) :
-            admin.addInstrument("I" + dice.below(1_000_000), dice.asset(), dice.cash(), CENT, BigDecimal.ONE));
+            admin.addInstrument(
+                "I" + dice.below(1_000_000), dice.asset(), dice.cash(), CENT, BigDecimal.ONE, Collar.NONE));
         calls.put(AdminCommand.DELIST_INSTRUMENT, () -> instruments.delist(dice.symbol()));
         calls.put(AdminCommand.SET_TICK_AND_LOT,
             () -> instruments.setTickAndLot(dice.symbol(), CENT.multiply(dice.amount(2)), dice.amount(2)));
@@ -114,7 +116,8 @@ final class ComparedCommands
     // Shards never give a symbol to other assets.
     private CompletableFuture<?> listAgain(final Listing old)
     {
-        return admin.addInstrument(old.symbol(), old.base().symbol(), old.quote().symbol(), CENT, BigDecimal.ONE);
+        return admin.addInstrument(
+            old.symbol(), old.base().symbol(), old.quote().symbol(), CENT, BigDecimal.ONE, Collar.NONE);
     }
 
     private CorporateActionDesk.Payment payment()
@@ -211,9 +214,11 @@ final class ComparedCommands
             default -> 10_000;
         };
         final boolean isOfAccount = dice.oneIn(2);
+        final String symbol = dice.oneIn(2) ? dice.symbol() : null;
 
         return new RiskLimit(isOfAccount ? Scope.ACCOUNT : Scope.PARTICIPANT, isOfAccount ? accountId : traderId, type,
-            dice.oneIn(2) ? dice.symbol() : null, value, LimitType.ORDER_RATE == type ? 1_000 : 0);
+            symbol, value, LimitType.ORDER_RATE == type ? 1_000 : 0,
+            null == symbol && LimitKind.of(type).isInMoney() ? dice.cash() : null);
     }
 
     private void addLedger()
@@ -269,7 +274,8 @@ final class ComparedCommands
         final var all = IntStream.range(0, payments.count()).mapToObj(payments::at).toList();
         final long paymentId = dice.recent(all.stream().map((each) -> each.paymentId()).toList(), 1L);
         final Withdrawal withdrawal = new Withdrawal(name, accountId, asset, amount, "iban", "");
-        calls.put(AdminCommand.SET_FUNDING_TERMS, () -> office.setTerms(new FundingTerms(asset, ComparedVenue.BANK_ID,
+        calls.put(AdminCommand.SET_FUNDING_TERMS, () -> office.setTermsAlone(
+            new FundingTerms(asset, ComparedVenue.BANK_ID,
             BigDecimal.ONE, dice.amount(2), dice.amount(2_000), amount, Duration.ZERO, null)));
         calls.put(AdminCommand.ADD_DESTINATION, () -> trader.funding().addDestination(asset, "iban", "", keyId));
         calls.put(AdminCommand.REMOVE_DESTINATION, () -> office.removeDestination(traderId, asset, "iban", ""));

@@ -1,6 +1,7 @@
 package io.gavel.chaos.simulation;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.Collar;
 import io.gavel.client.CorporateActionDesk.Payment;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
@@ -266,7 +267,7 @@ class NeededFundsTest extends TwoShards
         List.of("AAA", "BBB").forEach((symbol) -> other(NewOrder.limit(symbol, BUY, 1, "1")));
         expect(NONE, NewOrder.stop("AAA", BUY, 20, valueOf(100)));
         expect(NONE, NewOrder.stop("BBB", BUY, 20, valueOf(100)));
-        load.done(load.admin().addInstrument("EUR", "EUR", "USD", BigDecimal.ONE, BigDecimal.ONE));
+        load.done(load.admin().addInstrument("EUR", "EUR", "USD", BigDecimal.ONE, BigDecimal.ONE, Collar.NONE));
         await(trader().listings());
         expect(NONE, NewOrder.limit("EUR", BUY, lots, "100"));
         faults.killCourier(0);
@@ -279,7 +280,7 @@ class NeededFundsTest extends TwoShards
     {
         for (int i = 0; i < 520; i++)
         {
-            load.done(load.admin().addInstrument("B" + i, "BBB", "USD", BigDecimal.ONE, BigDecimal.ONE));
+            load.done(load.admin().addInstrument("B" + i, "BBB", "USD", BigDecimal.ONE, BigDecimal.ONE, Collar.NONE));
         }
         load.done(load.admin().day().setPhase(0, TradingPhase.CLOSING_AUCTION));
         faults.killCourier(0);
@@ -380,7 +381,7 @@ class NeededFundsTest extends TwoShards
     // EUR trades on shard 0, and pays for BBB on shard 1.
     private void limitEuros(final Scope scope)
     {
-        load.done(load.admin().addInstrument("EUR", "EUR", "USD", BigDecimal.ONE, BigDecimal.ONE));
+        load.done(load.admin().addInstrument("EUR", "EUR", "USD", BigDecimal.ONE, BigDecimal.ONE, Collar.NONE));
         load.done(load.admin().deposit(3, "EUR", valueOf(100)));
         await(trader().listings());
         await(load.operator.api().listings());

@@ -1,6 +1,7 @@
 package io.gavel.chaos.simulation;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.Collar;
 import io.gavel.client.CorporateActionDesk;
 import io.gavel.client.NewOrder;
 import io.gavel.client.RiskLimit;
@@ -208,7 +209,7 @@ class NewShardTest extends TwoShards
 
     private void list(final String symbol, final String base, final String quote)
     {
-        load.done(load.admin().addInstrument(symbol, base, quote, BigDecimal.ONE, BigDecimal.ONE));
+        load.done(load.admin().addInstrument(symbol, base, quote, BigDecimal.ONE, BigDecimal.ONE, Collar.NONE));
         load.done(load.admin().deposit(OF_SDK, base, BigDecimal.TEN));
     }
 

@@ -3,6 +3,7 @@ package io.gavel.chaos.simulation;
 import io.gavel.client.AccountSummary;
 import io.gavel.client.AdminReport;
 import io.gavel.client.ApiKey;
+import io.gavel.client.Collar;
 import io.gavel.client.CorporateActionDesk;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.FeeRates;
@@ -107,7 +108,7 @@ class RestoredIdsTest extends TwoShards
             signUp();
             final String symbol = first.venue().assets().symbols().symbol(addAsset());
             await(load.operator.api().assets());
-            load.done(load.admin().addInstrument(symbol, symbol, "USD", ONE, ONE));
+            load.done(load.admin().addInstrument(symbol, symbol, "USD", ONE, ONE, Collar.NONE));
         }
 
         assertArrayEquals(first.venue().instruments().ids().all(), await(load.operator.api().tradingStates())
@@ -133,7 +134,7 @@ class RestoredIdsTest extends TwoShards
         final GavelOperator staff = load.admin();
         await(load.operator.api().assets());
         check(buyer, VERIFIED, "check");
-        load.done(staff.addInstrument(symbol, symbol, "USD", ONE, ONE));
+        load.done(staff.addInstrument(symbol, symbol, "USD", ONE, ONE, Collar.NONE));
         load.done(staff.deposit(1, symbol, TEN));
         load.done(staff.deposit(buyer.accountId, "USD", new BigDecimal(100)));
         load.done(staff.ledger().setFees(new FeeRates(buyer.id, 0, 0, 100_000, 0)));
@@ -173,7 +174,7 @@ class RestoredIdsTest extends TwoShards
     {
         final String symbol = first.venue().assets().symbols().symbol(addAsset());
         for (final Supplier<CompletableFuture<AdminReport>> change : List.<Supplier<CompletableFuture<AdminReport>>>of(
-            () -> load.admin().addInstrument(symbol, symbol, "USD", ONE, ONE),
+            () -> load.admin().addInstrument(symbol, symbol, "USD", ONE, ONE, Collar.NONE),
             () -> load.admin().instruments().setTickAndLot("BBB", TEN, TEN),
             () -> shards().move("AAA", 1)))
         {
@@ -207,7 +208,7 @@ class RestoredIdsTest extends TwoShards
     void shouldGiveNoIdOfTradingOrPaymentsAgain()
     {
         final FundingDesk funding = load.operator.api().funding();
-        load.done(funding.setTerms(
+        load.done(funding.setTermsAlone(
             new FundingTerms("USD", GavelOperator.NO_PARTICIPANT, ONE, ONE, null, null, Duration.ZERO, null)));
         load.done(load.admin().deposit(1, "AAA", TEN));
         final Customer buyer = signUp();

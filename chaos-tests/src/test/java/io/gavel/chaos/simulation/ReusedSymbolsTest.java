@@ -1,5 +1,6 @@
 package io.gavel.chaos.simulation;
 
+import io.gavel.client.Collar;
 import io.gavel.client.NewOrder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
@@ -33,7 +34,7 @@ class ReusedSymbolsTest extends TwoShards
 
     private RejectReason list(final String symbol, final String base)
     {
-        return await(load.admin().addInstrument(symbol, base, "USD", ONE, ONE)).rejectReason();
+        return await(load.admin().addInstrument(symbol, base, "USD", ONE, ONE, Collar.NONE)).rejectReason();
     }
 
     private void move(final String asset, final int shardId)

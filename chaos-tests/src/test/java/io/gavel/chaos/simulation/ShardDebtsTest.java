@@ -45,7 +45,7 @@ class ShardDebtsTest extends TwoShards
     {
         final int bankId =
             (int)await(load.admin().addParticipant("bank", "a-password".toCharArray(), Role.CUSTODIAN)).resultId();
-        load.done(bank().setTerms(new FundingTerms("USD", bankId, ZERO, ZERO, null, null, Duration.ZERO, null)));
+        load.done(bank().setTermsAlone(new FundingTerms("USD", bankId, ZERO, ZERO, null, null, Duration.ZERO, null)));
         for (int id = 1; id <= 2; id++)
         {
             load.done(load.admin().withdraw(id, "USD", balance(id, "USD").balance()));

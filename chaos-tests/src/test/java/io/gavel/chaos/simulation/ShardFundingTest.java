@@ -123,7 +123,7 @@ class ShardFundingTest extends TwoShards
         final FundingDesk bank = load.operator.api().funding();
         final int bankId =
             (int)await(load.admin().addParticipant("bank", "a-password".toCharArray(), CUSTODIAN)).resultId();
-        load.done(bank.setTerms(
+        load.done(bank.setTermsAlone(
             new FundingTerms("USD", bankId, BigDecimal.ZERO, BigDecimal.ZERO, null, null, Duration.ZERO, null)));
         load.done(bank.reportDeposit("wire", 1, "USD", BigDecimal.TEN, PaymentStatus.CREDITED));
         await(shards().moveFunds(1, "USD", ALL_CASH, 0, 1));

@@ -91,7 +91,8 @@ class ShardLeaseTest extends TwoShards
         final int bankId =
             (int)await(load.admin().addParticipant("bank", "secret".toCharArray(), Role.CUSTODIAN)).resultId();
         load.done(
-            at(0).funding().setTerms(new FundingTerms("USD", bankId, ZERO, ZERO, null, null, Duration.ZERO, null)));
+            at(0).funding().setTermsAlone(
+                new FundingTerms("USD", bankId, ZERO, ZERO, null, null, Duration.ZERO, null)));
         load.done(at(0).addApiKey(new ApiKey("key", 1, KeyKind.ED25519, KeyRights.TRADE, 0, "", new byte[1], true)));
         load.done(own.addDestination("USD", "home", "", "key"));
         final long paymentId = await(own.withdraw(new Withdrawal("a", 1, "USD", ONE, "home", ""), "key")).resultId();

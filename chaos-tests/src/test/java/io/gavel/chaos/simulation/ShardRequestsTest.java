@@ -99,7 +99,7 @@ class ShardRequestsTest extends TwoShards
         final FundingDesk bank = load.operator.api().funding();
         final int id =
             (int)await(load.admin().addParticipant("bank", "secret".toCharArray(), Role.CUSTODIAN)).resultId();
-        load.done(bank.setTerms(new FundingTerms("BBB", id, ZERO, ZERO, null, null, Duration.ZERO, null)));
+        load.done(bank.setTermsAlone(new FundingTerms("BBB", id, ZERO, ZERO, null, null, Duration.ZERO, null)));
         final BigDecimal before = balance(1, "BBB");
         final int instruments = first.venue().instruments().count();
         load.done(bank.reportDeposit("in", 1, "BBB", TEN, PaymentStatus.PENDING));
@@ -128,7 +128,7 @@ class ShardRequestsTest extends TwoShards
         final int id =
             (int)await(load.admin().addParticipant("bank", "secret".toCharArray(), Role.CUSTODIAN)).resultId();
         load.done(
-            load.operator.api().funding().setTerms(
+            load.operator.api().funding().setTermsAlone(
             new FundingTerms("BBB", id, ZERO, ZERO, null, null, Duration.ZERO, null)));
         load.done(split("BBB"));
         assertTrue(first.venue().shards().visitsFrom.isEmpty());

@@ -1,5 +1,6 @@
 package io.gavel.chaos.simulation;
 
+import io.gavel.client.Collar;
 import io.gavel.client.NewOrder;
 import io.gavel.client.RiskLimit;
 import io.gavel.schema.LimitType;
@@ -77,7 +78,7 @@ class ToldPositionsTest extends TwoShards
 
     private void limitEuros()
     {
-        load.done(load.admin().addInstrument("EUR", "EUR", "USD", BigDecimal.ONE, BigDecimal.ONE));
+        load.done(load.admin().addInstrument("EUR", "EUR", "USD", BigDecimal.ONE, BigDecimal.ONE, Collar.NONE));
         load.done(load.admin().deposit(1, "USD", BigDecimal.valueOf(100)));
         await(load.operator.api().listings());
         load.done(load.admin().risk()
@@ -138,9 +139,9 @@ class ToldPositionsTest extends TwoShards
         activate(version);
         limitEuros();
         load.done(shards().move("CCC", 1));
-        load.done(load.admin().addInstrument("CCC", "CCC", "USD", BigDecimal.ONE, BigDecimal.ONE));
-        load.done(load.admin().addInstrument("CCC/EUR", "CCC", "EUR", BigDecimal.ONE, BigDecimal.ONE));
-        load.done(load.admin().addInstrument("EUR/CCC", "EUR", "CCC", BigDecimal.ONE, BigDecimal.ONE));
+        load.done(load.admin().addInstrument("CCC", "CCC", "USD", BigDecimal.ONE, BigDecimal.ONE, Collar.NONE));
+        load.done(load.admin().addInstrument("CCC/EUR", "CCC", "EUR", BigDecimal.ONE, BigDecimal.ONE, Collar.NONE));
+        load.done(load.admin().addInstrument("EUR/CCC", "EUR", "CCC", BigDecimal.ONE, BigDecimal.ONE, Collar.NONE));
         load.done(load.admin().risk().setLimit(RiskLimit.of(Scope.PARTICIPANT, 1, LimitType.MAX_POSITION_LOTS, 10)));
         for (final String asset : List.of("CCC", "EUR"))
         {

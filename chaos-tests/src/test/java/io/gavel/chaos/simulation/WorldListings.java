@@ -1,6 +1,7 @@
 package io.gavel.chaos.simulation;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.Collar;
 import io.gavel.client.CorporateActionDesk;
 import io.gavel.client.FundedAsset;
 import io.gavel.client.FundingTerms;
@@ -69,7 +70,7 @@ final class WorldListings
         if (!asset.isCash())
         {
             world.call("list", asset, venue.admin()
-                .addInstrument(symbol, symbol, world.cash().symbol(), BigDecimal.ONE, BigDecimal.ONE));
+                .addInstrument(symbol, symbol, world.cash().symbol(), BigDecimal.ONE, BigDecimal.ONE, Collar.NONE));
         }
         venue.done(venue.admin().deposit(WorldVenue.HOUSE_ACCOUNT, symbol, asset.isCash() ? HOUSE_CASH : HOUSE_SHARES));
         venue.ifLost(0, venue.done(setTerms(asset, GavelOperator.NO_PARTICIPANT)), () ->
@@ -83,7 +84,7 @@ final class WorldListings
 
     private CompletableFuture<AdminReport> setTerms(final WorldAsset asset, final int custodianId)
     {
-        return venue.operator().funding().setTerms(new FundingTerms(asset.symbol(), custodianId, BigDecimal.ONE,
+        return venue.operator().funding().setTermsAlone(new FundingTerms(asset.symbol(), custodianId, BigDecimal.ONE,
             BigDecimal.valueOf(asset.fee), null, BigDecimal.valueOf(WorldAsset.APPROVAL_ABOVE), Duration.ZERO, null));
     }
 

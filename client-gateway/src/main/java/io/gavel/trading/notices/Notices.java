@@ -148,7 +148,7 @@ final class Notices
             case AUCTION_ENDED -> "expired at the end of the auction";
             case BALANCE_EXHAUSTED -> "was cancelled because your balance ran out";
             case SELF_TRADE -> "was cancelled because it would have traded with your own order";
-            case VOLATILITY_PAUSE -> "was cancelled because trading paused after a sharp price move";
+            case VOLATILITY_PAUSE -> "was cancelled because it would have traded outside the allowed range of prices";
             case KILL_SWITCH -> "was cancelled by a kill switch, or because your access was turned off";
             case DISCONNECTED -> "was cancelled because your connection ended";
             case DEAD_MAN -> "was cancelled because your dead man's timer ran out";

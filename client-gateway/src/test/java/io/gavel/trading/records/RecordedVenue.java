@@ -1,5 +1,6 @@
 package io.gavel.trading.records;
 
+import io.gavel.client.Collar;
 import io.gavel.client.FeeRates;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
@@ -38,7 +39,8 @@ final class RecordedVenue implements AutoCloseable
         operator = admin.operator();
         operator.addAsset("USD", 4).join();
         operator.addAsset("BTC", 8).join();
-        operator.addInstrument(SYMBOL, "BTC", "USD", new BigDecimal("0.1"), new BigDecimal("0.001")).join();
+        operator.addInstrument(
+            SYMBOL, "BTC", "USD", new BigDecimal("0.1"), new BigDecimal("0.001"), Collar.NONE).join();
         final long id = operator.addParticipant("trader", cluster.operatorPassword(), Role.TRADER).join().resultId();
         for (int i = 0; i < 3; i++)
         {

@@ -149,7 +149,7 @@ class FundingRoutesTest
         final NewKey key = OutsideSystems.add(venue, "depot", Role.CUSTODIAN);
         final Api depot = new Api(venue.url(), key);
         done(venue.operator().addAsset("OLD", 0));
-        done(venue.funding().setTerms(new FundingTerms(
+        done(venue.funding().setTermsAlone(new FundingTerms(
             "OLD", key.key().participantId(), BigDecimal.ONE, BigDecimal.ZERO, null, null, Duration.ZERO, null)));
         final String deposit = deposit("in", 5, "CREDITED").replace("USD", "OLD");
         assertEquals(1, depot.done("GET /v1/custodian/assets").body().findValue("assetVersion").asInt());

@@ -56,7 +56,7 @@ class ReconciliationTest
             alice.refused(422, "NOT_RECONCILED", WITHDRAWAL);
             // The bank is replaced before it has reconciled.
             final int nextId = OutsideSystems.add(venue, "next-bank", Role.CUSTODIAN).key().participantId();
-            TradedVenue.done(venue.funding().setTerms(
+            TradedVenue.done(venue.funding().setTermsAlone(
                 new FundingTerms("USD", nextId, BigDecimal.ONE, BigDecimal.ONE, null, null, Duration.ZERO, null)));
             assertEquals("USD", bank.done("GET /v1/custodian/assets").body().findValue("asset").asString());
             final int epoch = bank.done("GET /v1/custodian/assets").body().findValue("unreconciledEpoch").asInt();

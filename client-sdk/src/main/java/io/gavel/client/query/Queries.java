@@ -287,7 +287,8 @@ public final class Queries
                 {
                     rows.add(new RiskLimit(scope, ownerId, WireEnum.LIMIT_TYPE.get(row.limitTypeRaw()),
                         row.instrumentId() == 0 ? null : instruments.require(row.instrumentId()).symbol(),
-                        row.value(), row.burst()));
+                        row.value(), row.burst(),
+                        row.assetId() <= 0 ? null : instruments.requireAsset(row.assetId()).symbol()));
                 }
                 return reply.nextRow();
             },

@@ -10,7 +10,7 @@ public abstract class SetUpCommands
     public static final long OPERATOR_SESSION = 1;
 
     // The first asset; the share of instrument n follows as the n-th.
-    private static final int CURRENCY = 1;
+    protected static final int CURRENCY = 1;
     private static final int CURRENCY_DECIMALS = 4;
     private static final long TICK_SIZE_PER_MINOR = 100_000_000;
 
@@ -52,7 +52,8 @@ public abstract class SetUpCommands
         addAsset(symbol, 0);
         final AddInstrumentEncoder encoder = new AddInstrumentEncoder().wrapAndApplyHeader(buffer, 0, header);
         encoder.clientSeq(nextSeq()).tickSize(tickMinor * TICK_SIZE_PER_MINOR).lotSize(1)
-            .baseAssetId(assets).quoteAssetId(CURRENCY).symbol(symbol).why(why);
+            .baseAssetId(assets).quoteAssetId(CURRENCY).symbol(symbol).why(why)
+            .referencePriceTicks(0).pauseNs(0).staticBandBps(0).dynamicBandBps(0);
         add(OPERATOR_SESSION, encoder.encodedLength());
     }
 

@@ -38,43 +38,108 @@ final class LimitCommands
         events = context.events;
     }
 
-    /** Emits AdminReport and LimitSet. */
+    /** Emits AdminReport and LimitSet, after one for each limit that this one replaces or takes away with it. */
     void onSetLimit(final SetLimitDecoder command)
     {
         final Scope scope = CommandContext.known(Scope.values(), command.scopeRaw());
         final LimitType type = CommandContext.known(LimitType.values(), command.limitTypeRaw());
         final LimitTable limits = Scope.ACCOUNT == scope ? venue.accountLimits() : venue.participantLimits();
         final int ownerId = (int)command.ownerId();
-        final int instrumentId = command.instrumentId();
+        final int target = 0 == assetIdOf(command) ? command.instrumentId() : LimitTable.eachOf(command.assetId());
         final long value = command.value();
         final int burst = LimitType.ORDER_RATE == type && value >= 0 ? command.burst() : 0;
-        final RejectReason owner = Scope.MARKET == scope ? INVALID_SCOPE : checkOwner(venue, scope, command.ownerId());
-        final Instrument instrument = venue.instruments().get(instrumentId);
-        final RejectReason reason =
-            0 != instrumentId && !isListed(instrument) ? venue.instruments().checkListed(instrument) :
-            NONE != owner ? owner :
-            !isLimit(scope, type, value, burst, instrumentId) ? INVALID_LIMIT :
-            !limits.canSet(ownerId, instrumentId, type) ||
-                value >= 0 && !capacity.hasRoomForLimit(limits.get(ownerId, instrumentId, type) < 0) ? TOO_MANY : NONE;
-        if (context.answer(0, reason))
+        final RejectReason form = checkLimit(command, scope, type, burst);
+        if (context.answer(0, NONE == form ? checkRoom(limits, ownerId, target, type, value) : form))
         {
             if (Scope.PARTICIPANT == scope && LimitType.MAX_POSITION_LOTS == type)
             {
                 venue.accounts().balances().countPosition(
                     ownerId, venue.participants().get(ownerId).accountIds());
             }
-            final boolean isLower = Long.compareUnsigned(value, limits.get(ownerId, instrumentId, type)) < 0;
+            final boolean isLower = Long.compareUnsigned(value, limits.get(ownerId, target, type)) < 0;
             final int rowsBefore = limits.rowCount();
             new Filling(venue).beforeLimits(scope, ownerId);
-            limits.set(ownerId, instrumentId, type, value, burst);
+            if (0 == target)
+            {
+                for (final int assetId : limits.assetIds(ownerId, type))
+                {
+                    set(scope, ownerId, LimitTable.eachOf(assetId), type, LimitTable.NONE, 0);
+                }
+            }
+            else if (target < 0 && value >= 0 && LimitTable.NONE != limits.get(ownerId, 0, type))
+            {
+                set(scope, ownerId, 0, type, LimitTable.NONE, 0);
+            }
+            set(scope, ownerId, target, type, value, burst);
             context.reserve.countLimits(limits.rowCount() - rowsBefore);
             if (isLower && venue.behaviour().has(Feature.STRICT_SHARES))
             {
                 countOtherShards(limits, ownerId, type);
             }
-            events.begin(new LimitSetEncoder()).value(value).ownerId(ownerId).instrumentId(instrumentId).burst(burst)
-                .scope(scope).limitType(type);
         }
+    }
+
+    private void set(
+        final Scope scope, final int ownerId, final int target, final LimitType type, final long value, final int burst)
+    {
+        venue.worthLimits(scope).table.set(ownerId, target, type, value, burst);
+        events.begin(new LimitSetEncoder()).value(value).ownerId(ownerId).burst(burst).scope(scope).limitType(type)
+            .instrumentId(LimitTable.instrumentIdOf(target));
+    }
+
+    private static int assetIdOf(final SetLimitDecoder command)
+    {
+        return command.actingVersion() < SetLimitDecoder.assetIdSinceVersion() ? 0 : command.assetId();
+    }
+
+    private RejectReason checkLimit(
+        final SetLimitDecoder command, final Scope scope, final LimitType type, final int burst)
+    {
+        final int instrumentId = command.instrumentId();
+        final Instrument instrument = venue.instruments().get(instrumentId);
+        if (0 != instrumentId && !isListed(instrument))
+        {
+            return venue.instruments().checkListed(instrument);
+        }
+        final RejectReason owner = Scope.MARKET == scope ? INVALID_SCOPE : checkOwner(venue, scope, command.ownerId());
+        if (NONE != owner)
+        {
+            return owner;
+        }
+
+        return isLimit(scope, type, command.value(), burst, instrumentId) ? checkAsset(command, type) : INVALID_LIMIT;
+    }
+
+    private RejectReason checkAsset(final SetLimitDecoder command, final LimitType type)
+    {
+        final boolean takesAsset = LimitKind.of(type).isInMoney() && 0 == command.instrumentId();
+        if (0 == assetIdOf(command))
+        {
+            // A new shard is filled with the limits that older rules have accepted.
+            final boolean isRequired = venue.behaviour().has(Feature.LIMIT_CURRENCIES) && !context.isCopy();
+
+            return takesAsset && isRequired && command.value() >= 0 ? INVALID_LIMIT : NONE;
+        }
+        if (!takesAsset)
+        {
+            return INVALID_LIMIT;
+        }
+
+        return venue.assets().exists(command.assetId()) ? NONE : UNKNOWN_ASSET;
+    }
+
+    private RejectReason checkRoom(
+        final LimitTable limits, final int ownerId, final int target, final LimitType type, final long value)
+    {
+        // Taking a notional away must work although only rows under its assets hold it.
+        if (LimitTable.NONE == value && venue.behaviour().has(Feature.LIMIT_CURRENCIES))
+        {
+            return NONE;
+        }
+        final boolean hasRoom = limits.canSet(ownerId, target, type) &&
+            (value < 0 || capacity.hasRoomForLimit(limits.get(ownerId, target, type) < 0));
+
+        return hasRoom ? NONE : TOO_MANY;
     }
 
     /** Emits AdminReport and WorthLimitSet. */

@@ -106,7 +106,7 @@ final class ListingCommands implements ShardCommands.Listings
         }
     }
 
-    /** Lists an instrument. Emits AdminReport, InstrumentAdded, and its phase where that is not continuous. */
+    /** Lists an instrument. Emits AdminReport, InstrumentAdded, CollarSet, and a phase other than continuous. */
     void onAddInstrument(final AddInstrumentDecoder command)
     {
         final Ledger balances = venue.accounts().balances();
@@ -139,8 +139,36 @@ final class ListingCommands implements ShardCommands.Listings
             {
                 events.tellAllSessions();
             }
+            if (!Collar.NONE.equals(collarOf(command)) && venue.shards().isHome(base))
+            {
+                instrument.trading().collar = collarOf(command);
+                events.collarSet(instrument);
+            }
             open(instrument);
         }
+    }
+
+    private static Collar collarOf(final AddInstrumentDecoder command)
+    {
+        return command.actingVersion() < AddInstrumentDecoder.pauseNsSinceVersion() ? Collar.NONE : new Collar(
+            command.referencePriceTicks(), command.staticBandBps(), command.dynamicBandBps(), command.pauseNs());
+    }
+
+    private static RejectReason check(final Collar collar)
+    {
+        final boolean lacksPause = 0 != collar.dynamicBandBps() && 0 == collar.pauseNs();
+
+        return collar.isValid() && collar.pauseNs() <= PhaseCommands.AUCTION_MAX_NS && !lacksPause ?
+            NONE : INVALID_COLLAR;
+    }
+
+    // A notional that names no asset would be as many minor units of the new one, which nobody has meant.
+    private boolean givesLimitsNewMeaning(final int quoteAssetId)
+    {
+        final boolean isNewQuote =
+            !instruments.isQuote(quoteAssetId) && !context.isCopy() && venue.behaviour().has(Feature.LIMIT_CURRENCIES);
+
+        return isNewQuote && (venue.accountLimits().hasBareNotional() || venue.participantLimits().hasBareNotional());
     }
 
     private RejectReason checkAdding(final AddInstrumentDecoder command, final int symbolAt)
@@ -177,6 +205,14 @@ final class ListingCommands implements ShardCommands.Listings
         if (tick <= 0 || instruments.tickLotMinor(base, quote, tick, lot) < 0)
         {
             return INVALID_TICK_SIZE;
+        }
+        if (NONE != check(collarOf(command)))
+        {
+            return INVALID_COLLAR;
+        }
+        if (givesLimitsNewMeaning(quote))
+        {
+            return INVALID_LIMIT;
         }
         final int feeAccountId = venue.fees().accountId();
         final boolean hasFees = FeeSchedule.NO_ACCOUNT != feeAccountId;
@@ -228,14 +264,15 @@ final class ListingCommands implements ShardCommands.Listings
         final Collar collar = new Collar(
             0 == reference && null != instrument ? instrument.trading().collar.referenceTicks() : reference,
             command.staticBandBps(), command.dynamicBandBps(), command.pauseNs());
-        final RejectReason reason =
-            !isListed(instrument) ? instruments.checkListed(instrument) :
-            !collar.isValid() || collar.pauseNs() > PhaseCommands.AUCTION_MAX_NS ||
-                0 != collar.dynamicBandBps() && 0 == collar.pauseNs() ? INVALID_COLLAR : NONE;
-        if (context.answer(0, reason))
+        if (context.answer(0, isListed(instrument) ? check(collar) : instruments.checkListed(instrument)))
         {
             instrument.trading().collar = collar;
             events.collarSet(instrument);
+            // The static band bounds an auction's price.
+            if (venue.behaviour().has(Feature.BANDED_TRADES))
+            {
+                phases.indicatives().touch(instrument);
+            }
         }
     }
 

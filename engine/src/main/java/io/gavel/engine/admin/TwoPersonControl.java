@@ -143,8 +143,7 @@ final class TwoPersonControl
         final boolean isOn = isOn(command);
         if (context.answer(0, isOn == proposals.isControlOn ? RejectReason.ALREADY_SO : RejectReason.NONE))
         {
-            proposals.isControlOn = isOn;
-            proposals.all.clear();
+            proposals.control(isOn);
             context.events.begin(new TwoPersonControlSetEncoder()).on((short)(isOn ? 1 : 0));
         }
     }

@@ -9,6 +9,8 @@ import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.Proposals;
+import io.gavel.engine.participant.StaffLogons;
 import io.gavel.schema.AddDestinationDecoder;
 import io.gavel.schema.DestinationChangedEncoder;
 import io.gavel.schema.EndReconciliationDecoder;
@@ -19,6 +21,7 @@ import io.gavel.schema.RemoveDestinationDecoder;
 import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import io.gavel.schema.SetFundingTermsDecoder;
+import io.gavel.schema.TwoPersonControlSetEncoder;
 
 import static io.gavel.schema.RejectReason.NONE;
 
@@ -42,7 +45,7 @@ public final class FundingCommands
         custody = venue.custody();
     }
 
-    /** Emits AdminReport and FundingTermsSet. Open withdrawals keep their fee. */
+    /** Emits AdminReport, FundingTermsSet and perhaps TwoPersonControlSet. Open withdrawals keep their fee. */
     public void onSetTerms(final SetFundingTermsDecoder command)
     {
         final FundingTerms terms =
@@ -52,7 +55,9 @@ public final class FundingCommands
             terms.custodianId() != custody.custodianOf(terms.assetId());
         final boolean retiresPayer = changesPayer && null != before;
         final RejectReason reason = checkTerms(terms, before, retiresPayer);
-        if (context.answer(0, reason))
+        final boolean beginsControl = beginsControl(command);
+        final boolean lacksPeople = NONE == reason && beginsControl && !context.isCopy() && !hasPeopleForControl();
+        if (context.answer(0, lacksPeople ? RejectReason.INVALID_FUNDING_TERMS : reason))
         {
             if (retiresPayer)
             {
@@ -70,7 +75,39 @@ public final class FundingCommands
             }
             final FundingTermsSetEncoder event = context.events.begin(new FundingTermsSetEncoder());
             terms.encode(event.buffer(), event.offset() + FundingTermsSetEncoder.minimumMinorEncodingOffset());
+            if (beginsControl)
+            {
+                venue.participants().staff().proposals.control(true);
+                context.events.begin(new TwoPersonControlSetEncoder()).on((short)1);
+            }
         }
+    }
+
+    // The former terms don't matter, as a shard that is being filled may have got these already.
+    private boolean beginsControl(final SetFundingTermsDecoder command)
+    {
+        return 1 == command.beginsControl() && FundingTerms.NONE != command.custodianId() &&
+            !venue.participants().staff().proposals.isControlOn;
+    }
+
+    // Without them nobody could confirm anything, not even a new operator.
+    private boolean hasPeopleForControl()
+    {
+        final StaffLogons staff = venue.participants().staff();
+        int people = 0;
+        boolean hasCourier = false;
+        for (final int id : venue.participants().staffIds())
+        {
+            final Participant each = venue.participants().get(id);
+            if (Role.OPERATOR == each.role() && !each.isDisabled() &&
+                !venue.killSwitches().isKilledByVenue(Scope.PARTICIPANT, id))
+            {
+                people += staff.isOnePerson(each) ? 1 : 0;
+                hasCourier |= staff.isCourier(each);
+            }
+        }
+
+        return people >= Proposals.OPERATORS_MIN && (hasCourier || !venue.shards().isSharded());
     }
 
     private RejectReason checkTerms(

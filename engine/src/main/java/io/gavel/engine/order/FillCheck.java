@@ -25,6 +25,7 @@ final class FillCheck
     private final OpenOrders openOrders;
     private final MassCancels massCancels;
     private final Allowance allowance;
+    private final StaticBand band;
     // The orders of one level in their order, with peaks that come to the tail.
     private int[] slots = new int[64];
     private int[] shown = new int[64];
@@ -46,6 +47,7 @@ final class FillCheck
         this.openOrders = openOrders;
         this.massCancels = massCancels;
         allowance = new Allowance(venue);
+        band = new StaticBand(venue);
     }
 
     /**
@@ -60,7 +62,7 @@ final class FillCheck
         final Orders orders = venue.orders();
         final OrderBook book = ofOrder.book();
         final boolean isBuy = Side.BUY == orders.side(slot);
-        final long limitTicks = order.worstTicks();
+        final long limitTicks = band.limitTicks(ofOrder, orders.side(slot), order.worstTicks());
         instrument = ofOrder;
         aggressor = order;
         isOver = false;
@@ -100,8 +102,10 @@ final class FillCheck
     private boolean dependsOnlyOnBook(final int slot)
     {
         final boolean isBoundByMeans = cashMinor >= 0 || allowance.isLimited();
+        final boolean mayMeetBarred =
+            massCancels.mayBar() || band.isBestInTheWay(instrument, OpenOrders.opposite(venue.orders().side(slot)));
         return !isBoundByMeans && SelfTradePrevention.NONE == venue.orders().prevention(slot) &&
-            0 == instrument.trading().collar.dynamicBandBps() && !massCancels.mayBar();
+            0 == instrument.trading().collar.dynamicBandBps() && !mayMeetBarred;
     }
 
     private boolean goesOn(final int lots)
@@ -128,7 +132,7 @@ final class FillCheck
         final SelfTradePrevention prevention = orders.prevention(aggressor.slot);
         for (int i = 0; i < count && goesOn(lots); i++)
         {
-            if (massCancels.isBarred(slots[i]))
+            if (isBarred(instrument, slots[i]))
             {
                 isOver = ++barred > MassCancels.CANCELS_PER_SLICE;
                 continue;
@@ -201,7 +205,7 @@ final class FillCheck
         int resting = ofOrder.book().first(OpenOrders.opposite(form.side));
         for (int looked = 0; Orders.NIL != resting && looked < Limits.DRY_RUN_MAX; looked++)
         {
-            if (!wouldCancel(form, accountId, resting))
+            if (!wouldCancel(form, accountId, resting) && !isBarred(ofOrder, resting))
             {
                 lotMinor = venue.pool().priceTicks(resting) * ofOrder.tickLotMinor();
                 final int open = Math.min(orders.leavesQty(resting), lotsMax - lots);
@@ -233,7 +237,7 @@ final class FillCheck
         int resting = ofOrder.book().first(Side.SELL);
         for (int looked = 0; Orders.NIL != resting && lots < form.lots && looked < Limits.DRY_RUN_MAX; looked++)
         {
-            if (!wouldCancel(form, accountId, resting))
+            if (!wouldCancel(form, accountId, resting) && !isBarred(ofOrder, resting))
             {
                 final long lotMinor = venue.pool().priceTicks(resting) * ofOrder.tickLotMinor();
                 final int wanted = Math.min(venue.orders().leavesQty(resting), (int)form.lots - lots);
@@ -256,6 +260,12 @@ final class FillCheck
     {
         return SelfTradePrevention.CANCEL_RESTING == form.prevention && (SelfTradeScope.PARTICIPANT == form.scope ?
             venue.accounts().participantId(accountId) == venue.orders().participantId(resting) :
-            accountId == venue.accountId(resting)) || massCancels.isBarred(resting);
+            accountId == venue.accountId(resting));
+    }
+
+    private boolean isBarred(final Instrument ofOrder, final int resting)
+    {
+        return massCancels.isBarred(resting) ||
+            band.isInTheWay(ofOrder, venue.orders().side(resting), venue.pool().priceTicks(resting));
     }
 }

@@ -30,6 +30,7 @@ final class Matcher implements MatchListener
     private final Trades trades;
     private final FillCheck fillCheck;
     private final Allowance allowance;
+    private final StaticBand band;
     private final MassCancels massCancels;
     private final TriggeredStops triggeredStops;
     private final PausedStops pausedStops;
@@ -51,8 +52,8 @@ final class Matcher implements MatchListener
     private long pauseTicks;
     // Whether self-trade prevention lowers both orders in place of the next trade.
     private boolean isDecrement;
-    // Whether a resting order may be barred from trading, or the aggressor has met an order of its own. Both are rare,
-    // so a plain trade tests only this flag.
+    // Whether a resting order may be barred from trading or beyond the static band, or the aggressor has met an order
+    // of its own. All are rare, so a plain trade tests only this flag.
     private boolean isHindered;
     private int barredCount;
 
@@ -66,6 +67,7 @@ final class Matcher implements MatchListener
         this.fillCheck = fillCheck;
         this.massCancels = massCancels;
         allowance = new Allowance(venue);
+        band = new StaticBand(venue);
         triggeredStops = new TriggeredStops(venue, massCancels);
         pausedStops = new PausedStops(venue);
         ahead = new ReadAhead(venue);
@@ -219,9 +221,10 @@ final class Matcher implements MatchListener
     private void match(final Order order)
     {
         order.lookUpAllowance(allowance, roomMinor);
-        isHindered = massCancels.mayBar();
+        isHindered = massCancels.mayBar() || band.isBestInTheWay(instrument, OpenOrders.opposite(order.side()));
         barredCount = 0;
-        final int leftLots = order.instrument.book().match(order.side(), order.worstTicks(), order.leavesQty(), this);
+        final long limitTicks = band.limitTicks(instrument, order.side(), order.worstTicks());
+        final int leftLots = order.instrument.book().match(order.side(), limitTicks, order.leavesQty(), this);
         if (leftLots != order.leavesQty())
         {
             throw new InvariantViolation("order " + order.orderId + ": the match left " + leftLots +
@@ -252,6 +255,11 @@ final class Matcher implements MatchListener
         {
             return OrderFlags.isMarket(order.flags) ? CancelReason.MARKET_REMAINDER : CancelReason.IOC_REMAINDER;
         }
+        // Only the static band has kept it from trading on, and it must not cross the book.
+        if (!restsInPause && order.instrument.book().wouldMatch(order.side(), order.priceTicks))
+        {
+            return CancelReason.VOLATILITY_PAUSE;
+        }
         return order.instrument.book().canRest(order.side(), order.priceTicks) ?
             CancelReason.NONE : CancelReason.NO_ROOM;
     }
@@ -266,7 +274,7 @@ final class Matcher implements MatchListener
         }
         resting.takeOtherFields();
         isDecrement = false;
-        if (isHindered && (CancelReason.SELF_TRADE == stopReason || massCancels.isBarred(restingOrder)))
+        if (isHindered && (CancelReason.SELF_TRADE == stopReason || isBarred(restingOrder, priceTicks)))
         {
             return cancelBarredOrder(restingOrder);
         }
@@ -283,8 +291,14 @@ final class Matcher implements MatchListener
         return affordableLots(priceTicks, lots);
     }
 
+    private boolean isBarred(final int restingOrder, final long priceTicks)
+    {
+        return massCancels.isBarred(restingOrder) || band.isInTheWay(instrument, resting.side(), priceTicks);
+    }
+
     // A kill switch cancels orders in slices. One that the slices have not reached yet is cancelled here instead of
-    // trading. An aggressor does at most one slice of that work, and none once it is stopped.
+    // trading, and so is one beyond the static band. An aggressor does at most one slice of that work, and none once
+    // it is stopped.
     private int cancelBarredOrder(final int restingOrder)
     {
         if (CancelReason.NONE != stopReason)
@@ -296,7 +310,12 @@ final class Matcher implements MatchListener
             stopReason = CancelReason.NO_ROOM;
             return 0;
         }
-        return massCancels.cancelIfBarred(restingOrder) ? MatchListener.TAKEN_OUT : 0;
+        if (massCancels.isBarred(restingOrder))
+        {
+            return massCancels.cancelIfBarred(restingOrder) ? MatchListener.TAKEN_OUT : 0;
+        }
+        openOrders.end(resting, ExecType.CANCELED, CancelReason.VOLATILITY_PAUSE);
+        return MatchListener.TAKEN_OUT;
     }
 
     private int preventSelfTrade(final int lots)

@@ -32,6 +32,7 @@ public final class Trading
     private final Order sell;
     private final AuctionLimits buyLimits;
     private final AuctionLimits sellLimits;
+    private final StaticBand band;
     private final AuctionPrice price = new AuctionPrice();
     // The bids of the crossed part, best first.
     private long[] bidTicks = new long[64];
@@ -60,6 +61,7 @@ public final class Trading
         replaces = new Replaces(venue, reports, openOrders, matcher, fillCheck);
         exits = new BracketExits(venue, reports, openOrders, matcher, fillCheck);
         refusals = new Refusals(venue, events, reports);
+        band = new StaticBand(venue);
         buy = new Order(venue);
         sell = new Order(venue);
         buyLimits = new AuctionLimits(venue, buy);
@@ -83,28 +85,45 @@ public final class Trading
         matcher.resumeStops(instrument);
     }
 
-    /** Finds the price at which an auction of what is in the book would trade: valid until the next call. */
+    /**
+     * Finds the price at which an auction of what is in the book would trade: valid until the next call. A buy above
+     * the static band, or a sell below it, counts at the band's edge.
+     */
     public AuctionPrice auctionPrice(final Instrument instrument)
     {
-        final OrderBook book = instrument.book();
-        final long lowest = book.bestPriceTicks(Side.SELL);
-        final long highest = book.bestPriceTicks(Side.BUY);
         price.begin();
-        if (book.isCrossed())
+        if (isCrossedInBand(instrument))
         {
-            addLevels(book, lowest, highest);
+            addLevels(instrument, bestTicks(instrument, Side.SELL), bestTicks(instrument, Side.BUY));
         }
         price.solve(instrument.trading().referenceTicks());
         return price;
     }
 
-    private void addLevels(final OrderBook book, final long lowest, final long highest)
+    private boolean isCrossedInBand(final Instrument instrument)
     {
+        return instrument.book().isCrossed() && bestTicks(instrument, Side.BUY) >= bestTicks(instrument, Side.SELL);
+    }
+
+    private long bestTicks(final Instrument instrument, final Side side)
+    {
+        return band.limitTicks(instrument, side, instrument.book().bestPriceTicks(side));
+    }
+
+    private long askTicks(final Instrument instrument, final int ask)
+    {
+        return Orders.NIL == ask ? Long.MAX_VALUE :
+            band.limitTicks(instrument, Side.SELL, venue.pool().priceTicks(ask));
+    }
+
+    private void addLevels(final Instrument instrument, final long lowest, final long highest)
+    {
+        final OrderBook book = instrument.book();
         int bids = 0;
         int bid = book.first(Side.BUY);
         while (Orders.NIL != bid && venue.pool().priceTicks(bid) >= lowest)
         {
-            final long ticks = venue.pool().priceTicks(bid);
+            final long ticks = Math.min(highest, venue.pool().priceTicks(bid));
             if (0 == bids || ticks != bidTicks[bids - 1])
             {
                 if (bids == bidTicks.length)
@@ -119,12 +138,12 @@ public final class Trading
             bid = book.next(bid);
         }
         int ask = book.first(Side.SELL);
-        while (bids > 0 || Orders.NIL != ask && venue.pool().priceTicks(ask) <= highest)
+        while (bids > 0 || askTicks(instrument, ask) <= highest)
         {
-            final long askTicks = Orders.NIL == ask ? Long.MAX_VALUE : venue.pool().priceTicks(ask);
+            final long askTicks = askTicks(instrument, ask);
             final long ticks = bids > 0 ? Math.min(askTicks, bidTicks[bids - 1]) : askTicks;
             long sellLots = 0;
-            while (Orders.NIL != ask && venue.pool().priceTicks(ask) == ticks)
+            while (askTicks(instrument, ask) == ticks)
             {
                 sellLots += venue.orders().leavesQty(ask);
                 ask = book.next(ask);
@@ -162,6 +181,7 @@ public final class Trading
                 // Trailing stops follow the price. Those that it reaches wait for continuous trading.
                 instrument.trading().watched().follow(priceTicks);
             }
+            cancelCrossingOutsideBand(instrument);
             if (0 != priceTicks)
             {
                 instrument.trading().referenceTicks(priceTicks);
@@ -171,6 +191,16 @@ public final class Trading
                 .surplusSide(0 == priceTicks ? Side.NULL_VAL : solved.surplusSide()).phase(phase);
         }
         while (instrument.book().isCrossed());
+    }
+
+    // What could only trade outside the static band must not leave the book crossed.
+    private void cancelCrossingOutsideBand(final Instrument instrument)
+    {
+        while (instrument.book().isCrossed() && !isCrossedInBand(instrument))
+        {
+            final Side side = band.isBestInTheWay(instrument, Side.BUY) ? Side.BUY : Side.SELL;
+            openOrders.end(instrument.book().first(side), ExecType.CANCELED, CancelReason.VOLATILITY_PAUSE);
+        }
     }
 
     private long trade(final Instrument instrument, final long priceTicks, final long volumeLots)

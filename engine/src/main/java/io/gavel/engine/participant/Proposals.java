@@ -15,6 +15,8 @@ public final class Proposals
     public static final int COUNT_OF_ONE_MAX = 32;
     /** More than the longest table of fee tiers, and less than a reply holds. */
     public static final int COMMAND_BYTES_MAX = 6 * 1024;
+    /** The operators that the control needs to begin by itself: it takes two to let a third back in. */
+    public static final int OPERATORS_MIN = 3;
     public static final long LIFE_NS = 24 * 3_600_000_000_000L;
 
     /** By ascending id. Each shard has its own. Expired ones stay until the next is proposed. */
@@ -38,6 +40,13 @@ public final class Proposals
         {
             return expireTimeNs <= nowNs;
         }
+    }
+
+    /** Turns the control on or off. No proposal is left to be confirmed under the other rule. */
+    public void control(final boolean isOn)
+    {
+        isControlOn = isOn;
+        all.clear();
     }
 
     /** Null where there is none, or it has expired. */

@@ -151,10 +151,15 @@ public final class StaffLogons
      */
     public boolean mayBeCourier(final Participant operator)
     {
+        return !proposals.isControlOn || isCourier(operator);
+    }
+
+    public boolean isCourier(final Participant operator)
+    {
         final Rule rule = rule(operator.participantId());
         final boolean isOfPrograms = rule.isUsual() || LogonKind.SERVICE == rule.kind;
 
-        return !proposals.isControlOn || isOfPrograms && COURIER.equals(operator.name());
+        return isOfPrograms && COURIER.equals(operator.name());
     }
 
     /** Whether his password opens no session. */

@@ -729,14 +729,15 @@ public final class Queries
         limitRow = 0;
         table.forEach((int)query.ownerId(), (owner, instrumentId, type, value, burst, arrivalNs) ->
         {
-            final long moveId = 0 == instrumentId ? 0 : venue.instruments().get(instrumentId).trading().leftByMoveId;
+            final long moveId = instrumentId <= 0 ? 0 : venue.instruments().get(instrumentId).trading().leftByMoveId;
             if (0 != moveId && moveId != venue.shards().moveId)
             {
                 return;
             }
             if (limitRow >= after && limitRow < after + PAGE_ROWS)
             {
-                rows.next().value(value).burst(burst).instrumentId(instrumentId).limitType(type);
+                rows.next().value(value).burst(burst).instrumentId(LimitTable.instrumentIdOf(instrumentId))
+                    .limitType(type).assetId(LimitTable.assetIdOf(instrumentId));
             }
             limitRow++;
         });

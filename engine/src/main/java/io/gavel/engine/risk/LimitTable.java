@@ -9,6 +9,7 @@ import io.gavel.engine.row.PagedRows;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.SnapshotWorthLimitsDecoder;
 import io.gavel.schema.WorthType;
+import io.gavel.venue.LimitKind;
 import io.gavel.venue.LimitShare;
 import io.gavel.venue.ShardMap;
 
@@ -22,7 +23,10 @@ import java.util.function.IntUnaryOperator;
 
 /**
  * The limits of one scope, accounts or participants. Instrument 0 stands for each instrument that has no limit of its
- * own. An ORDER_RATE also counts: by the generic cell rate algorithm, which keeps the one time at which, at that rate,
+ * own. A notional is instead for each instrument of one quote asset, under {@link #eachOf}. Whoever has one of these
+ * may trade nothing in the assets for which he has none. Only older behaviours set a notional under instrument 0.
+ *
+ * <p>An ORDER_RATE also counts: by the generic cell rate algorithm, which keeps the one time at which, at that rate,
  * the orders that were let through would all be done.
  */
 public final class LimitTable
@@ -32,6 +36,9 @@ public final class LimitTable
 
     /** No limit. */
     public static final long NONE = -1;
+
+    /** The notionals for each instrument that an owner may have, so that all his limits fit a page of a filling. */
+    public static final int ASSET_LIMITS_MAX = 16;
 
     // Where each type is among an owner's limits. The compiler folds these constants, but not an enum's field.
     static final int MAX_ORDER_NOTIONAL = LimitType.MAX_ORDER_NOTIONAL.value();
@@ -57,6 +64,7 @@ public final class LimitTable
 
     private final Ids ownerIds;
     private final BooleanSupplier mayTakeTurns;
+    private final IntUnaryOperator quoteAssetOf;
     private Owner[] owners = new Owner[64];
     // The same owners, for snapshots to share. Orders read the array, which is faster.
     private final PagedRows<Owner> pagedOwners = new PagedRows<>();
@@ -82,6 +90,8 @@ public final class LimitTable
         private WorthRow[] worth = NO_WORTH;
         // Whether it ever had a limit of a single instrument, as few have.
         private boolean hasOwn;
+        // A bit for each type of which it has a limit in some asset. It then has none of that type under instrument 0.
+        private int typesByAsset;
         private int burst;
         // Between two orders at its ORDER_RATE.
         private long intervalNs;
@@ -110,6 +120,7 @@ public final class LimitTable
             worth = 0 == frozen.worth.length ? NO_WORTH : new WorthRow[frozen.worth.length];
             Arrays.setAll(worth, (i) -> new WorthRow(frozen.worth[i]));
             hasOwn = frozen.hasOwn;
+            typesByAsset = frozen.typesByAsset;
             burst = frozen.burst;
             intervalNs = frozen.intervalNs;
             toleranceNs = frozen.toleranceNs;
@@ -151,6 +162,11 @@ public final class LimitTable
                 limits.add(at, NO_LIMITS.clone());
             }
             limits.get(at)[type.value()] = value;
+            typesByAsset &= ~(1 << type.value());
+            for (int i = 0; instruments[i] < 0; i++)
+            {
+                typesByAsset |= NONE == limits.get(i)[type.value()] ? 0 : 1 << type.value();
+            }
         }
     }
 
@@ -179,26 +195,80 @@ public final class LimitTable
 
     public LimitTable(final Ids ownerIds)
     {
-        this(ownerIds, () -> false);
+        this(ownerIds, () -> false, (instrumentId) -> 0);
     }
 
-    /** @param mayTakeTurns whether shards take turns with a burst that is too small to share. */
-    public LimitTable(final Ids ownerIds, final BooleanSupplier mayTakeTurns)
+    /**
+     * @param mayTakeTurns whether shards take turns with a burst that is too small to share.
+     * @param quoteAssetOf gives the id of the asset in which an instrument is priced.
+     */
+    public LimitTable(final Ids ownerIds, final BooleanSupplier mayTakeTurns, final IntUnaryOperator quoteAssetOf)
     {
         this.ownerIds = ownerIds;
         this.mayTakeTurns = mayTakeTurns;
+        this.quoteAssetOf = quoteAssetOf;
+    }
+
+    /** What stands in place of an instrument's id for each instrument that is priced in an asset. */
+    public static int eachOf(final int assetId)
+    {
+        return -assetId;
+    }
+
+    /** The asset for which {@link #eachOf} stands; else 0. */
+    public static int assetIdOf(final int target)
+    {
+        return Math.max(0, -target);
+    }
+
+    /** The one instrument that a limit is for; else 0. */
+    public static int instrumentIdOf(final int target)
+    {
+        return Math.max(0, target);
     }
 
     /** Whether {@link #set(int, int, LimitType, long, int)} has room for a limit. */
     public boolean canSet(final int ownerId, final int instrumentId, final LimitType type)
     {
-        return rowCount < rowsMax || NONE != get(ownerId, instrumentId, type);
+        final boolean hasRoom = rowCount < rowsMax && (instrumentId >= 0 || assetLimits(ownerId) < ASSET_LIMITS_MAX);
+
+        return hasRoom || NONE != get(ownerId, instrumentId, type);
+    }
+
+    private int assetLimits(final int ownerId)
+    {
+        return assetIds(ownerId, LimitType.MAX_ORDER_NOTIONAL).length +
+            assetIds(ownerId, LimitType.MAX_DAY_NOTIONAL).length;
+    }
+
+    /** The assets in which an owner has a notional for each instrument. */
+    public int[] assetIds(final int ownerId, final LimitType type)
+    {
+        final Owner owner = owner(ownerId);
+
+        return null == owner ? new int[0] : Arrays.stream(owner.instruments)
+            .filter((target) -> target < 0 && NONE != owner.get(target)[type.value()]).map(LimitTable::assetIdOf)
+            .toArray();
+    }
+
+    /** Whether anybody has a notional for each instrument that names no asset. It looks at every owner. */
+    public boolean hasBareNotional()
+    {
+        for (int index = nextOwner(0); index >= 0; index = nextOwner(index + 1))
+        {
+            if (NONE != owners[index].each[MAX_ORDER_NOTIONAL] || NONE != owners[index].each[MAX_DAY_NOTIONAL])
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     /**
      * Sets a limit, or takes it away. An ORDER_RATE counts anew from then on: its whole burst is there.
      *
-     * @param instrumentId 0 for each instrument, as it must be of an ORDER_RATE.
+     * @param instrumentId 0 for each instrument, as it must be of an ORDER_RATE; or {@link #eachOf} an asset.
      * @param value        &gt;= 0; {@link #NONE} takes it away, where there is one.
      * @param burst        of an ORDER_RATE: orders at once, &gt; 0; else 0.
      */
@@ -207,8 +277,9 @@ public final class LimitTable
         final boolean isRate = LimitType.ORDER_RATE == type;
         final int index = ownerIds.index(ownerId);
         final boolean isOwner = index >= 0 && (index <= Limits.ACCOUNTS_MAX || ownerIds.has(ownerId));
-        final boolean isInstrument =
-            isRate ? 0 == instrumentId : instrumentId >= 0 && instrumentId <= Limits.INSTRUMENTS_MAX;
+        final boolean isTarget =
+            instrumentId < 0 ? LimitKind.of(type).isInMoney() : instrumentId <= Limits.INSTRUMENTS_MAX;
+        final boolean isInstrument = isRate ? 0 == instrumentId : isTarget;
         final boolean namesLimit = isOwner && isInstrument && LimitType.NULL_VAL != type;
         final boolean isValue = NONE == value || value > NONE && burst >= (isRate ? 1 : 0);
         if (!namesLimit || !isValue || NONE != value && !canSet(ownerId, instrumentId, type))
@@ -434,16 +505,31 @@ public final class LimitTable
     long[] binding(final int ownerId, final int instrumentId)
     {
         final Owner owner = owner(ownerId);
-        return null == owner ? null : owner.hasOwn ? merge(owner.get(instrumentId), owner.each) : owner.each;
+        if (null == owner)
+        {
+            return null;
+        }
+        return owner.hasOwn ? merge(owner, instrumentId) : owner.each;
     }
 
-    private long[] merge(final long[] own, final long[] each)
+    private long[] merge(final Owner owner, final int instrumentId)
     {
+        final long[] own = owner.get(instrumentId);
         for (int type = 0; type < merged.length; type++)
         {
-            merged[type] = NONE == own[type] ? each[type] : own[type];
+            merged[type] = NONE == own[type] ? forEachInstrument(owner, instrumentId, type) : own[type];
         }
         return merged;
+    }
+
+    // No amount of one asset says how much of another is meant, so an asset without a limit gets nothing.
+    private long forEachInstrument(final Owner owner, final int instrumentId, final int type)
+    {
+        if (0 == (owner.typesByAsset & 1 << type))
+        {
+            return owner.each[type];
+        }
+        return Math.max(0, owner.get(eachOf(quoteAssetOf.applyAsInt(instrumentId)))[type]);
     }
 
     public boolean hasLimits(final int ownerId)
@@ -475,7 +561,7 @@ public final class LimitTable
             return NONE;
         }
         final long own = owner.hasOwn ? owner.get(instrumentId)[type] : NONE;
-        return NONE == own ? owner.each[type] : own;
+        return NONE == own ? forEachInstrument(owner, instrumentId, type) : own;
     }
 
     /** Lets an order through, and counts it, where the owner's ORDER_RATE does; false where it has to be refused. */

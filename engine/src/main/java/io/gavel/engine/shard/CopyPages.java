@@ -23,6 +23,7 @@ import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.StaffLogons;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.KillSwitches;
+import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.risk.WorthRow;
 import io.gavel.engine.shard.Filling.Part;
 import io.gavel.schema.AddAccountEncoder;
@@ -670,12 +671,12 @@ final class CopyPages
     private void limits(final Scope scope, final int ownerId, final int ofInstrumentId, final int forInstrumentId)
     {
         (Scope.ACCOUNT == scope ? venue.accountLimits() : venue.participantLimits()).forEach(ownerId,
-            (owner, instrumentId, type, value, burst, arrivalNs) ->
+            (owner, target, type, value, burst, arrivalNs) ->
             {
-                if (instrumentId == ofInstrumentId)
+                if (LimitTable.instrumentIdOf(target) == ofInstrumentId)
                 {
                     begin(new SetLimitEncoder()).scope(scope).ownerId(ownerId).instrumentId(forInstrumentId)
-                        .limitType(type).value(value).burst(burst);
+                        .limitType(type).value(value).burst(burst).assetId(LimitTable.assetIdOf(target));
                 }
             });
     }

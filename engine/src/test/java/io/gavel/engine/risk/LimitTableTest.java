@@ -34,7 +34,7 @@ class LimitTableTest
         table.set(1, 0, LimitType.ORDER_RATE, rate, burst);
         for (int id = 0; id < count; id++)
         {
-            shards.add(new LimitTable(new Ids(0), () -> true));
+            shards.add(new LimitTable(new Ids(0), () -> true, (instrumentId) -> 0));
             shards.get(id).share(new LimitShare(id, count));
             shards.get(id).set(1, 0, LimitType.ORDER_RATE, rate, burst);
         }

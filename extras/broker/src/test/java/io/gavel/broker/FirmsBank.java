@@ -35,7 +35,7 @@ final class FirmsBank
         final int bankId =
             (int)operator.operator().addParticipant("bank", "bank-secret".toCharArray(), Role.CUSTODIAN).join()
             .resultId();
-        Firm.accepted(custodian.setTerms(
+        Firm.accepted(custodian.setTermsAlone(
             new FundingTerms("USD", bankId, BigDecimal.TEN, Firm.number("1.50"), null, null, Duration.ZERO, null)));
         Firm.accepted(operator.addApiKey(new ApiKey(KEY, firmsClient.participantId(), KeyKind.ED25519,
             KeyRights.TRADE, 0, "", new byte[ApiKey.CREDENTIAL_LENGTH], true)));

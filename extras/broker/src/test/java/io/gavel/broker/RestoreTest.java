@@ -1,5 +1,6 @@
 package io.gavel.broker;
 
+import io.gavel.client.Collar;
 import io.gavel.client.CorporateActionDesk.Payment;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
@@ -197,7 +198,8 @@ class RestoreTest
             Firm.accepted(operator.addAsset("USD", 2));
             Firm.accepted(operator.addAsset("AAPL", 0));
             Firm.accepted(operator.addAsset("KEPT", 0));
-            Firm.accepted(operator.addInstrument("AAPL", "AAPL", "USD", Firm.number("0.01"), BigDecimal.ONE));
+            Firm.accepted(operator.addInstrument(
+                "AAPL", "AAPL", "USD", Firm.number("0.01"), BigDecimal.ONE, Collar.NONE));
             final long firm = operator.addParticipant("firm", PASSWORD, Role.TRADER).join().resultId();
             final long accountId = operator.addAccount((int)firm).join().resultId();
             Firm.accepted(operator.ledger().deposit(accountId, "USD", Firm.number("10000"), 0));

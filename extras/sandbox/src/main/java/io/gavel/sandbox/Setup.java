@@ -1,6 +1,7 @@
 package io.gavel.sandbox;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.Collar;
 import io.gavel.client.FundedAsset;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelClient;
@@ -81,7 +82,7 @@ final class Setup
             settle();
         }
         done("list " + market.symbol,
-            operator.addInstrument(market.symbol, base.symbol(), quote.symbol(), market.tick, market.lot));
+            operator.addInstrument(market.symbol, base.symbol(), quote.symbol(), market.tick, market.lot, Collar.NONE));
     }
 
     /** Makes the engine's further state machines shards of the first. A courier must run. */
@@ -181,7 +182,7 @@ final class Setup
             final FundingTerms terms = funded.stream().map(FundedAsset::terms)
                 .filter((each) -> each.asset().equals(asset)).findAny().orElseGet(() ->
                 new FundingTerms(asset, id, BigDecimal.ZERO, BigDecimal.ZERO, null, null, Duration.ZERO, null));
-            done("give " + asset + " a custodian", client.funding().because(HouseTrader.WHY).setTerms(
+            done("give " + asset + " a custodian", client.funding().because(HouseTrader.WHY).setTermsAlone(
                 new FundingTerms(asset, id, terms.minimum(), terms.fee(), terms.dayLimit(), terms.approvalAbove(),
                 terms.destinationWait(), terms.custodianDayLimit())));
         }

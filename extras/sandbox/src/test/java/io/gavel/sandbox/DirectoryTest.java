@@ -1,6 +1,7 @@
 package io.gavel.sandbox;
 
 import io.gavel.client.AccountSummary;
+import io.gavel.client.Collar;
 import io.gavel.client.DirectoryDesk;
 import io.gavel.client.DirectoryPage;
 import io.gavel.client.GavelOperator;
@@ -108,7 +109,7 @@ class DirectoryTest
                 .filter(id -> id % 5 != 0).toList();
             venue.addShard();
             venue.move("BBB", 1);
-            done(operator.addInstrument("BBB", "BBB", "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+            done(operator.addInstrument("BBB", "BBB", "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE));
             limited.forEach(id -> done(operator.risk().setLimit(
                 new RiskLimit(Scope.ACCOUNT, id, LimitType.MAX_ORDER_LOTS, id % 2 == 0 ? null : "BBB", 5, 0))));
 

@@ -102,7 +102,7 @@ class FundingTest
     {
         final FundingTerms terms = new FundingTerms("USD", bank.participantId(), TEN, ONE, BigDecimal.valueOf(300),
             BigDecimal.valueOf(150), Duration.ofDays(1), null);
-        done(sandbox.operatorClient().funding().setTerms(terms));
+        done(sandbox.operatorClient().funding().setTermsAlone(terms));
         bank.deposit(alice.accountId(), "USD", "1000");
         assertEquals(RejectReason.DESTINATION_TOO_NEW, alice.withdraw("USD", "100", "iban-1").rejectReason());
         assertEquals(VenueClock.nanos(Sandbox.START.plus(Duration.ofDays(1))),

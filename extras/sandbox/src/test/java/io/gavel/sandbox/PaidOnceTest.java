@@ -133,7 +133,7 @@ class PaidOnceTest
     void shouldLetNobodyTakeAWithdrawalOfAnAssetWithoutACustodian()
     {
         final long id = depositAndRequest(1000, 400, "USD");
-        done(staff.setTerms(new FundingTerms(
+        done(staff.setTermsAlone(new FundingTerms(
             "USD", GavelOperator.NO_PARTICIPANT, BigDecimal.ZERO, BigDecimal.ZERO, null, null, Duration.ZERO, null)));
 
         refused(RejectReason.FUNDING_NOT_OFFERED, staff.take(id));

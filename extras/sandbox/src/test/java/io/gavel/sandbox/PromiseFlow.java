@@ -12,6 +12,7 @@ import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.schema.WorthType;
+import io.gavel.venue.LimitKind;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -205,7 +206,8 @@ final class PromiseFlow
 
     private void limit(final LimitType type, final long value)
     {
-        done(operator.risk().setLimit(RiskLimit.of(Scope.PARTICIPANT, trader.participantId(), type, value)));
+        final RiskLimit limit = RiskLimit.of(Scope.PARTICIPANT, trader.participantId(), type, value);
+        done(operator.risk().setLimit(LimitKind.of(type).isInMoney() ? limit.in("USD") : limit));
     }
 
     private String symbol()

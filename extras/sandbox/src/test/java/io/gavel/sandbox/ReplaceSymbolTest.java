@@ -1,5 +1,6 @@
 package io.gavel.sandbox;
 
+import io.gavel.client.Collar;
 import io.gavel.client.NewOrder;
 import io.gavel.client.ReplaceOrder;
 import io.gavel.schema.RejectReason;
@@ -23,7 +24,8 @@ class ReplaceSymbolTest
         {
             sandbox.list(Market.of("ACME"));
             done(sandbox.operator().addAsset("FINE", 0));
-            done(sandbox.operator().addInstrument("FINE", "FINE", "USD", new BigDecimal("0.001"), BigDecimal.ONE));
+            done(sandbox.operator().addInstrument(
+                "FINE", "FINE", "USD", new BigDecimal("0.001"), BigDecimal.ONE, Collar.NONE));
             final Trader ann = sandbox.trader("ann", Map.of("USD", new BigDecimal(1_000)));
             final long id = ann.place(NewOrder.limit("ACME", Side.BUY, 1, "10").clOrdId("a")).join().orderId();
             final ReplaceOrder replace =

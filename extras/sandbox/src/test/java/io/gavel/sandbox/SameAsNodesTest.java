@@ -1,5 +1,6 @@
 package io.gavel.sandbox;
 
+import io.gavel.client.Collar;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
@@ -98,7 +99,7 @@ class SameAsNodesTest
     {
         operator.addAsset("USD", 4).join();
         operator.addAsset("AAPL", 0).join();
-        operator.addInstrument("AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE).join();
+        operator.addInstrument("AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE).join();
         final List<ExecutionReport> reports = new CopyOnWriteArrayList<>();
         final List<GavelClient> clients = new ArrayList<>();
         for (int i = 0; i < TRADERS; i++)

@@ -1,5 +1,6 @@
 package io.gavel.sandbox;
 
+import io.gavel.client.Collar;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
@@ -44,7 +45,7 @@ class ShardJournalTest
         venue.addShard();
         done(operator.addAsset("BBB", 0));
         venue.move("BBB", 1);
-        done(operator.addInstrument("BBB", "BBB", "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+        done(operator.addInstrument("BBB", "BBB", "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE));
     }
 
     @AfterEach

@@ -249,7 +249,7 @@ class ShardsTest extends TwoTradersOnShards
     {
         final FundingDesk bank = venue.operator.funding();
         final BigDecimal amount = new BigDecimal(500);
-        done(bank.setTerms(new FundingTerms("USD",
+        done(bank.setTermsAlone(new FundingTerms("USD",
             (int)done(operator.addParticipant("bank", Sandbox.PASSWORD.toCharArray(), Role.CUSTODIAN)),
             BigDecimal.ZERO, BigDecimal.ZERO, null, null, Duration.ZERO, null)));
         done(bank.reportDeposit("wire-1", sellerAccount, "USD", amount, PaymentStatus.CREDITED));

@@ -1,5 +1,6 @@
 package io.gavel.sandbox;
 
+import io.gavel.client.Collar;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
@@ -76,7 +77,7 @@ abstract class TwoTradersOnShards
         {
             venue.move(symbol, shardId);
         }
-        done(operator.addInstrument(symbol, symbol, "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+        done(operator.addInstrument(symbol, symbol, "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE));
     }
 
     ExecutionReport buy(final String symbol, final long quantity)

@@ -27,7 +27,7 @@ class KillSwitchesTest extends TwoTradersOnASandbox
     {
         final int bankId =
             (int)done(venue.operator().addParticipant("bank-" + scope, "secret".toCharArray(), Role.CUSTODIAN));
-        done(venue.funding().setTerms(
+        done(venue.funding().setTermsAlone(
             new FundingTerms("USD", bankId, BigDecimal.ONE, BigDecimal.ZERO, null, null, Duration.ZERO, null)));
         final NewKey key = venue.add(NewKey.hmac(TradedVenue.MASTER_KEY.sealingKey(), trader.participantId(),
             KeyRights.TRADE, null, List.of()).withdrawing());

@@ -1,5 +1,6 @@
 package io.gavel.events;
 
+import io.gavel.client.Collar;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
@@ -66,7 +67,7 @@ class PrintTradesTest
             final GavelOperator operator = admin.operator();
             operator.addAsset("USD", 2).join();
             operator.addAsset("AAPL", 0).join();
-            operator.addInstrument("AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE).join();
+            operator.addInstrument("AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE).join();
             // The listings then come from a snapshot.
             operator.takeSnapshot().join();
             for (final Side side : new Side[]{Side.SELL, Side.BUY})

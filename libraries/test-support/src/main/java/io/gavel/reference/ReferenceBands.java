@@ -1,8 +1,10 @@
 package io.gavel.reference;
 
+import io.gavel.schema.Side;
+
 /**
- * The prices that an instrument may have: a static band around a reference that limits must lie in, and a dynamic one
- * around the last trade that no trade may leave.
+ * The prices that an instrument may have: a static band around a reference that limits and trades must lie in, and a
+ * dynamic one around the last trade that no trade may leave.
  *
  * @param reference  of the static band, ticks; 0 for none.
  * @param staticBps  basis points; 0 for no band.
@@ -43,6 +45,22 @@ record ReferenceBands(long reference, int staticBps, int dynamicBps, long last)
     boolean refuses(final long price)
     {
         return hasStatic() && (price < lower() || price > upper());
+    }
+
+    /** The price up to which a buy may trade, or down to which a sell may. */
+    long within(final Side side, final long limit)
+    {
+        if (!hasStatic())
+        {
+            return limit;
+        }
+        return Side.BUY == side ? Math.min(limit, upper()) : Math.max(limit, lower());
+    }
+
+    /** Whether an order buys above the static band, or sells below it. */
+    boolean isBeyond(final ReferenceOrder order)
+    {
+        return within(order.side(), order.price()) != order.price();
     }
 
     /** Whether no trade may have a price now. */

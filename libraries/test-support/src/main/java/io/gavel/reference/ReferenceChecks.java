@@ -89,7 +89,8 @@ record ReferenceChecks(ReferenceState state)
         long lastPrice = Long.MAX_VALUE;
         for (final ReferenceOrder resting : state.book(Side.BUY == order.side() ? Side.SELL : Side.BUY))
         {
-            if (SelfTradePrevention.CANCEL_RESTING == order.stp() && aggressor.shuns(resting))
+            if (SelfTradePrevention.CANCEL_RESTING == order.stp() && aggressor.shuns(resting) ||
+                state.bands().isBeyond(resting))
             {
                 continue;
             }

@@ -128,7 +128,12 @@ final class ReferenceTrading
         final boolean isPaused = match(order);
         if (state.isOpen(order))
         {
-            if (order.mayRest())
+            final ReferenceOrder best = state.bestAgainst(order.side());
+            if (order.mayRest() && !isPaused && null != best && order.reaches(best.price()))
+            {
+                cancel(order, CancelReason.VOLATILITY_PAUSE);
+            }
+            else if (order.mayRest())
             {
                 rest(order);
             }
@@ -178,6 +183,15 @@ final class ReferenceTrading
         {
             final ReferenceOrder resting = state.bestAgainst(aggressor.side());
             if (null == resting || !aggressor.reaches(resting.price()))
+            {
+                return false;
+            }
+            if (state.bands().isBeyond(resting))
+            {
+                cancel(resting, CancelReason.VOLATILITY_PAUSE);
+                continue;
+            }
+            if (state.bands().refuses(resting.price()))
             {
                 return false;
             }

@@ -312,16 +312,35 @@ public final class ReferenceVenue implements VenueCommand.Handler
         }
     }
 
-    private void uncross()
+    /** The book as an auction takes it: in the order of priority, and with no limit beyond the static band. */
+    public List<ReferenceAuction.Order> auctionOrders()
     {
         final List<ReferenceAuction.Order> orders = new ArrayList<>();
         for (final Side side : List.of(Side.BUY, Side.SELL))
         {
             state.book(side).forEach(order -> orders.add(new ReferenceAuction.Order(
-                order.id(), side, order.price(), order.open(), order.place())));
+                order.id(), side, state.bands().within(side, order.price()), order.open(), orders.size())));
         }
+        return orders;
+    }
+
+    // Of two orders that could only trade outside the static band, the one that has gone beyond it is cancelled.
+    private void cancelCrossing()
+    {
+        ReferenceOrder buy = state.bestAgainst(Side.SELL);
+        ReferenceOrder sell = state.bestAgainst(Side.BUY);
+        while (null != buy && null != sell && buy.price() >= sell.price())
+        {
+            trading.cancel(state.bands().isBeyond(buy) ? buy : sell, CancelReason.VOLATILITY_PAUSE);
+            buy = state.bestAgainst(Side.SELL);
+            sell = state.bestAgainst(Side.BUY);
+        }
+    }
+
+    private void uncross()
+    {
         final ReferenceAuction.Result result =
-            ReferenceAuction.uncross(orders, state.bands().auctionReference());
+            ReferenceAuction.uncross(auctionOrders(), state.bands().auctionReference());
         for (final ReferenceAuction.Trade trade : result.trades())
         {
             final ReferenceOrder buy = state.find(trade.buyId());
@@ -337,6 +356,7 @@ public final class ReferenceVenue implements VenueCommand.Handler
         {
             state.book(side).forEach(trading::showNextPeak);
         }
+        cancelCrossing();
         if (0 != result.price())
         {
             state.bands(state.bands().withLast(result.price()).withReference(result.price()));

@@ -139,7 +139,7 @@ public final class VenueFlow
 
     private VenueCommand collar(final long reference)
     {
-        final int[] statics = {0, 1_000, 3_000, 9_999};
+        final int[] statics = {0, 100, 1_000, 3_000, 9_999};
         final int[] dynamics = {0, 0, 40, 100, 300, 2_500};
         // Far from zero a band in basis points is wide: it is there, and nothing reaches it.
         return new VenueCommand.SetCollar(

@@ -73,7 +73,7 @@ public final class FundingFaults
         final GavelClient operator = stage.load().operator();
         final int bankId = (int)done(
             operator.operator().addParticipant(BankProcess.NAME, BankProcess.PASSWORD.toCharArray(), Role.CUSTODIAN));
-        done(operator.funding().setTerms(new FundingTerms(
+        done(operator.funding().setTermsAlone(new FundingTerms(
             Shares.CURRENCY, bankId, BigDecimal.ONE, BigDecimal.valueOf(FEE), null, null, Duration.ZERO, null)));
         try (BankProcess bank =
             new BankProcess(stage.venue().clientMembers(), stage.venue().directory().resolve("bank"), bankBuild))

@@ -2,6 +2,7 @@ package io.gavel.broker.model;
 
 import io.gavel.broker.BrokerSettings;
 import io.gavel.client.AdminReport;
+import io.gavel.client.Collar;
 import io.gavel.client.CorporateActionDesk.Payment;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
@@ -69,7 +70,7 @@ public final class ListingVenue implements AutoCloseable
         {
             accepted(operator.setOutsideId(symbol, outsideId));
         }
-        accepted(operator.addInstrument(symbol, symbol, "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+        accepted(operator.addInstrument(symbol, symbol, "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE));
         accepted(operator.deposit(street.accountId(), symbol, BigDecimal.valueOf(1_000_000)));
         if (shares > 0)
         {

@@ -1,5 +1,6 @@
 package io.gavel.broker.model;
 
+import io.gavel.client.Collar;
 import io.gavel.client.CorporateActionDesk;
 import io.gavel.client.DayRoll;
 import io.gavel.client.ExecutionReport;
@@ -107,7 +108,7 @@ class ReportsCheckTest
 
     private void list(final String symbol, final String base, final String quote)
     {
-        operator.addInstrument(symbol, base, quote, new BigDecimal("0.01"), BigDecimal.ONE).join();
+        operator.addInstrument(symbol, base, quote, new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE).join();
     }
 
     /** Many of its commands are rejected, which is part of the history. */

@@ -1,6 +1,7 @@
 package io.gavel.sandbox.crowd;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.Collar;
 import io.gavel.client.CorporateActionDesk;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
@@ -226,7 +227,8 @@ class CrowdTest
         final Sandbox venue = Sandbox.start();
         done(venue.operator().addAsset("USD", 4));
         done(venue.operator().addAsset("AAPL", 0));
-        done(venue.operator().addInstrument("AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+        done(venue.operator().addInstrument(
+            "AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE));
         return venue;
     }
 

@@ -74,7 +74,7 @@ class BinanceFundingTest
     private void offer(
         final String asset, final int custodianId, final String minimum, final String fee, final BigDecimal dayLimit)
     {
-        done(staff.setTerms(new FundingTerms(
+        done(staff.setTermsAlone(new FundingTerms(
             asset, custodianId, new BigDecimal(minimum), new BigDecimal(fee), dayLimit, null, Duration.ZERO, null)));
     }
 

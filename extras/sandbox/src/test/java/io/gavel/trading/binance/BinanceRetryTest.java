@@ -39,7 +39,7 @@ class BinanceRetryTest extends TwoTradersOnASandbox
         {
             final FundingDesk staff = operator.funding();
             final int bank = (int)done(venue.operator().addParticipant("bank", "secret".toCharArray(), Role.CUSTODIAN));
-            done(staff.setTerms(terms(bank, 2)));
+            done(staff.setTermsAlone(terms(bank, 2)));
             done(trader.sdk().funding().addDestination("BTC", "home", "", key.key().keyId()));
             final BigDecimal before = balance("BTC");
             final long id = withdraw();
@@ -47,15 +47,15 @@ class BinanceRetryTest extends TwoTradersOnASandbox
 
             for (final int fee : List.of(3, 0, 50))
             {
-                done(staff.setTerms(terms(bank, fee)));
+                done(staff.setTermsAlone(terms(bank, fee)));
                 assertEquals(id, withdraw(), "with a fee of " + fee);
             }
-            done(staff.setTerms(terms(GavelOperator.NO_PARTICIPANT, 2)));
+            done(staff.setTermsAlone(terms(GavelOperator.NO_PARTICIPANT, 2)));
             assertEquals(id, withdraw());
             done(operator.operator().corporateActions().changeSymbol("BTC", "XBT", 0));
             assertEquals(id, withdraw());
             done(operator.operator().addAsset("BTC", 0));
-            done(staff.setTerms(terms(bank, 2)));
+            done(staff.setTermsAlone(terms(bank, 2)));
             assertEquals(id, withdraw());
 
             assertRefused(400, -4001, send("coin=BTC&amount=9.5&address=home&withdrawOrderId=a"));
@@ -74,7 +74,7 @@ class BinanceRetryTest extends TwoTradersOnASandbox
         {
             final FundingDesk staff = operator.funding();
             final int bank = (int)done(venue.operator().addParticipant("safe", "secret".toCharArray(), Role.CUSTODIAN));
-            done(staff.setTerms(terms("USD", bank, 2)));
+            done(staff.setTermsAlone(terms("USD", bank, 2)));
             done(trader.sdk().funding().addDestination("USD", "home", "", key.key().keyId()));
             for (int i = 0; i < 10; i++)
             {
@@ -82,7 +82,7 @@ class BinanceRetryTest extends TwoTradersOnASandbox
                 final CompletableFuture<Answer> answer = CompletableFuture.supplyAsync(() -> send(query));
                 for (int fee = 0; !answer.isDone(); fee++)
                 {
-                    done(staff.setTerms(terms("USD", bank, fee % 7)));
+                    done(staff.setTermsAlone(terms("USD", bank, fee % 7)));
                 }
                 final Payment made = staff.payment(ok(answer.join()).get("id").asLong()).join();
 

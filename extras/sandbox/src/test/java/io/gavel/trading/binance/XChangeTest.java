@@ -81,7 +81,7 @@ class XChangeTest extends TwoTradersOnASandbox
         final NewKey key = venue.add(NewKey.hmac(TradedVenue.MASTER_KEY.sealingKey(), trader.participantId(),
             KeyRights.TRADE, null, List.of()).withdrawing());
         final int bank = (int)done(venue.operator().addParticipant("bank", "secret".toCharArray(), Role.CUSTODIAN));
-        done(venue.funding().setTerms(
+        done(venue.funding().setTermsAlone(
             new FundingTerms("BTC", bank, BigDecimal.ONE, BigDecimal.ONE, null, null, Duration.ZERO, null)));
         done(trader.sdk().funding().addDestination("BTC", "home", "", key.key().keyId()));
         done(venue.operator().corporateActions().payDividend("AAPL",

@@ -66,7 +66,7 @@ class FundingPageTest extends BrowserFixture
         operator = GavelClient.connect(venue.context("operator").connectionId(1));
         staff = operator.funding();
         final int bankId = (int)done(venue.operator().addParticipant("bank", "secret".toCharArray(), Role.CUSTODIAN));
-        done(staff.setTerms(new FundingTerms(
+        done(staff.setTermsAlone(new FundingTerms(
             "USD", bankId, BigDecimal.TEN, new BigDecimal(2), new BigDecimal(5_000), null, Duration.ZERO, null)));
         final FeeRates rates = new FeeRates(GavelOperator.NO_PARTICIPANT, 0, 0, 2_000, 1_000, 150);
         done(venue.operator().ledger().setFees(rates));

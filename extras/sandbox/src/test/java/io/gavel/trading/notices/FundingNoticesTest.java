@@ -1,6 +1,7 @@
 package io.gavel.trading.notices;
 
 import com.sun.net.httpserver.HttpServer;
+import io.gavel.client.Collar;
 import io.gavel.client.CorporateActionDesk;
 import io.gavel.client.FundingDesk;
 import io.gavel.client.FundingTerms;
@@ -233,7 +234,7 @@ class FundingNoticesTest
         final CorporateActionDesk actions = venue.operator().corporateActions();
         final var cash = new CorporateActionDesk.Payment(venue.trader().accountId(), BigDecimal.TEN, "USD");
         done(venue.operator().addAsset("FB", 0));
-        done(venue.operator().addInstrument("FB", "FB", "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+        done(venue.operator().addInstrument("FB", "FB", "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE));
         custodian("vault", "FB");
         done(actions.split("FB", 1, 10, cash, LedgerDesk.NO_KEY));
         done(actions.payDividend("FB", cash, LedgerDesk.NO_KEY));
@@ -324,7 +325,7 @@ class FundingNoticesTest
     private NewKey custodian(final String name, final String asset)
     {
         final int id = participant(name, Role.CUSTODIAN);
-        done(staff.setTerms(new FundingTerms(
+        done(staff.setTermsAlone(new FundingTerms(
             asset, id, BigDecimal.ONE, new BigDecimal(2), null, new BigDecimal(1_000), Duration.ZERO, null)));
         return added(key(id, KeyRights.TRADE));
     }

@@ -1,6 +1,7 @@
 package io.gavel.ops.venue;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.Collar;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.action.MarketChanges;
@@ -26,13 +27,13 @@ public final class Shares
     {
     }
 
-    /** Lists a share that trades one by one, and adds share and currency as assets where they are none yet. */
+    /** Lists a share without a collar that trades one by one, and adds share and currency as assets if they are new. */
     public static void list(final GavelOperator operator, final String symbol, final BigDecimal tickSize)
         throws InterruptedException
     {
         addAsset(operator, CURRENCY, CURRENCY_DECIMALS);
         addAsset(operator, symbol, 0);
-        VenueOptions.done(operator.addInstrument(symbol, symbol, CURRENCY, tickSize, BigDecimal.ONE));
+        VenueOptions.done(operator.addInstrument(symbol, symbol, CURRENCY, tickSize, BigDecimal.ONE, Collar.NONE));
     }
 
     /** Why a symbol can't be a new share: the venue has a coin or money of that name. Empty if it can. */
