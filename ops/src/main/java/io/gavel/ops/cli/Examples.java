@@ -139,7 +139,7 @@ public final class Examples
         account debts
         account settle 5 USD --why "reversed deposit"
         account settle 5 USD --from 1 --why "the venue bears the loss"
-        funding set USD --custodian bank --minimum 10 --fee 1 --approval-above 10000 --why "new bank"
+        funding set USD --custodian bank --approval-above 10000 --custodian-day-limit 1000000 --why "new bank"
         funding set USD --custodian none --why "the bank is down"
         funding terms
         funding list
@@ -229,10 +229,10 @@ public final class Examples
         fees show --participant bob
         fees account 1 --why "fee schedule"
         fees list
-        bust 90210 --why "clearly erroneous, ruling 17"
         bust 90210 --symbol AAPL --why "ruling 17"
         correct 90211 --symbol AAPL --price 320.10 --quantity 100 --why "ruling 18"
         limit set account 5 MAX_DAY_NOTIONAL 1000000 --symbol AAPL --why "application 4711"
+        limit set participant alice MAX_ORDER_NOTIONAL 50000 --asset USD --why "typing mistakes"
         limit clear account 5 MAX_DAY_NOTIONAL --symbol AAPL --why "application 4712"
         limit list account 5
         limit use --of alice

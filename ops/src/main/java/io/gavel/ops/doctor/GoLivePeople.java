@@ -177,8 +177,8 @@ record GoLivePeople(GavelClient client, List<HostPlan> hosts)
             return Finding.ok(CONTROL, "it takes two of them to move money or to give access");
         }
         return new Finding(CONTROL, Finding.Level.PROBLEM, "one operator can pay money out alone", numbered(List.of(
-            "Do this last, as most changes then take two people. If traders are to deposit and withdraw, first " +
-            "give each asset a custodian: see ./gavel funding set --help",
+            "Do this last, as most changes then take two people. It also begins by itself when you " +
+            "give an asset a custodian: see ./gavel funding set --help",
             "Two operators with second factors click Turn it on and Confirm under Proposals in the console. Or " +
             "each takes a pass from its Command line button as his password, and runs " +
             "./gavel staff two-person on --participant NAME" + WHY)));

@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The sessions that a client gateway accepts. They are files, whose changes a running gateway sees. */
@@ -122,7 +123,8 @@ final class SessionCommand extends CommandGroup
         @Option(names = "--api-key-only", description = "Make no password: the trader logs on by an API key.")
         private boolean isKeyOnly;
 
-        @Option(names = "--replace", description = "Replace the settings and password of a session of this CompID.")
+        @Option(names = "--replace",
+            description = "Change the session of this CompID, and its password. Settings that you leave out stay.")
         private boolean isReplacing;
 
         @Override
@@ -138,6 +140,7 @@ final class SessionCommand extends CommandGroup
                 throw new CommandFailure("there is a session " + compId + ": give --replace to change it");
             }
             final SessionDefinition session = definition();
+            registry.find(compId).ifPresent(old -> keepUnnamed(old, session));
             final String made = isKeyOnly || passwordFile != null ? null : Secrets.random();
             if (!isKeyOnly)
             {
@@ -150,7 +153,7 @@ final class SessionCommand extends CommandGroup
                 output.progress("made the directory " + directory() + ": give it to the gateway as --fix-dir");
             }
             output.print(document(session).put("password", made),
-                "SenderCompID  " + compId + "\nTargetCompID  " + venueCompId +
+                "SenderCompID  " + compId + "\nTargetCompID  " + session.venueCompId +
                 (made == null ? "" : "\npassword      " + made + "\nKeep the password now: it is not shown again."));
             return 0;
         }
@@ -177,6 +180,23 @@ final class SessionCommand extends CommandGroup
                 }
             }
             return session;
+        }
+
+        // A new password must not open the session to other addresses, or let a drop copy trade.
+        private void keepUnnamed(final SessionDefinition old, final SessionDefinition session)
+        {
+            final Predicate<String> isNamed = output.spec().commandLine().getParseResult()::hasMatchedOption;
+            session.venueCompId = isNamed.test("--venue-comp-id") ? session.venueCompId : old.venueCompId;
+            session.isDropCopy = isNamed.test("--drop-copy") ? session.isDropCopy : old.isDropCopy;
+            session.versions = isNamed.test("--versions") ? session.versions : old.versions;
+            session.heartbeatSeconds = isNamed.test("--heartbeat") ? session.heartbeatSeconds : old.heartbeatSeconds;
+            session.resetTime = isNamed.test("--reset-time") ? session.resetTime : old.resetTime;
+            session.isResetOnDisconnect = old.isResetOnDisconnect;
+            session.cancelOnDisconnectSeconds = isNamed.test("--cancel-on-disconnect") ?
+                session.cancelOnDisconnectSeconds : old.cancelOnDisconnectSeconds;
+            session.addresses = isNamed.test("--address") ? session.addresses : old.addresses;
+            session.certificateSha256 =
+                isNamed.test("--certificate") ? session.certificateSha256 : old.certificateSha256;
         }
 
         private String fingerprint() throws IOException

@@ -6,6 +6,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.action.FundingTermsChanges;
 import io.gavel.ops.action.FundingTexts;
+import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Participants;
@@ -35,13 +36,17 @@ import static io.gavel.ops.action.FundingTexts.NONE;
 /** Who pays each asset in and out, and what holds for its withdrawals. */
 final class TermsCommands
 {
+    private static final String APPROVAL = "--approval-above";
+    private static final String CUSTODIAN_LIMIT = "--custodian-day-limit";
+
     private TermsCommands()
     {
     }
 
     @Command(name = "set",
         description = "Set an asset's custodian (the bank or wallet service that holds it), and the fee and limits " +
-            "for paying it in and out. Settings that you leave out stay as they are.")
+            "for paying it in and out. Settings that you leave out stay as they are. Two-person control begins when " +
+            "an asset gets a custodian.")
     static final class Set extends OperatorCommand
     {
         @Parameters(index = "0", paramLabel = "ASSET", description = "The asset's symbol.")
@@ -63,8 +68,9 @@ final class TermsCommands
             description = "The most that a trader may withdraw in a day (UTC), or none (at first: none).")
         private String dayLimit;
 
-        @Option(names = "--approval-above", paramLabel = "AMOUNT",
-            description = "A trader's withdrawals beyond this in a day need approval, or none (at first: none).")
+        @Option(names = APPROVAL, paramLabel = "AMOUNT",
+            description = "A trader's withdrawals beyond this in a day need approval, or none. The first terms of an " +
+            "asset must state it.")
         private String approvalAbove;
 
         @Option(names = "--destination-wait", paramLabel = "DURATION",
@@ -72,10 +78,15 @@ final class TermsCommands
             "first: 24h).")
         private String destinationWait;
 
-        @Option(names = "--custodian-day-limit", paramLabel = "AMOUNT",
+        @Option(names = CUSTODIAN_LIMIT, paramLabel = "AMOUNT",
             description = "The most that the custodian may credit in a day, or none. The same limit applies " +
-            "separately to what it takes and reverses (at first: none).")
+            "separately to what it takes and reverses. The first terms of an asset must state it.")
         private String custodianDayLimit;
+
+        @Option(names = "--one-person",
+            description = "Name the custodian without beginning two-person control. One operator can then pay out " +
+            "alone.")
+        private boolean isOnePerson;
 
         @Override
         protected void check()
@@ -87,28 +98,30 @@ final class TermsCommands
         protected String plan()
         {
             final boolean namesCustodian = custodian != null && !NONE.equalsIgnoreCase(custodian);
-            return super.plan() + (namesCustodian ? " " + FundingTermsChanges.repeatWarning(asset, custodian) : "");
+            if (!namesCustodian)
+            {
+                return super.plan();
+            }
+            return super.plan() + (isOnePerson ? " " : " A new custodian begins two-person control. ") +
+                FundingTermsChanges.repeatWarning(asset, custodian);
         }
 
         private FundingTerms changed(final FundingTerms now, final int custodianId)
         {
             return new FundingTerms(asset, custodianId, Objects.requireNonNullElse(minimum, now.minimum()),
                 Objects.requireNonNullElse(fee, now.fee()), limit("--day-limit", dayLimit, now.dayLimit()),
-                limit("--approval-above", approvalAbove, now.approvalAbove()),
+                limit(APPROVAL, approvalAbove, now.approvalAbove()),
                 waitingTime("--destination-wait", destinationWait, now.destinationWait()),
-                limit("--custodian-day-limit", custodianDayLimit, now.custodianDayLimit()));
+                limit(CUSTODIAN_LIMIT, custodianDayLimit, now.custodianDayLimit()));
         }
 
         @Override
         protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
         {
             final Optional<FundingTerms> known = FundingTermsChanges.funded(client, asset).map(FundedAsset::terms);
-            if (known.isEmpty() && custodian == null)
+            if (known.isEmpty())
             {
-                final List<String> assets = VenueOptions.await(client.assets()).stream().map(Asset::symbol).toList();
-                throw output.wrongArgument(assets.contains(asset) ?
-                    asset + " has no funding terms yet: name its --custodian" :
-                    Spelling.noAsset(asset, assets.stream()));
+                checkFirstTerms(client);
             }
             final FundingTerms now = known.orElse(FundingTexts.defaults(asset));
             final int custodianId = custodian == null ? now.custodianId() : NONE.equalsIgnoreCase(custodian) ?
@@ -118,8 +131,30 @@ final class TermsCommands
             {
                 output.progress("warning: " + FundingTermsChanges.repeatWarning(asset, custodian));
             }
-            FundingTermsChanges.set(known.orElse(null), changed(now, custodianId), Participants.names(client))
-                .run(client, operator, output);
+            final boolean beginsControl =
+                !isOnePerson && FundingTermsChanges.beginsControl(client, known.orElse(null), custodianId);
+            if (beginsControl)
+            {
+                ProposalChanges.requirePeople(client, "give --one-person");
+            }
+            FundingTermsChanges.set(known.orElse(null), changed(now, custodianId), Participants.names(client),
+                beginsControl).run(client, operator, output);
+        }
+
+        private void checkFirstTerms(final GavelClient client) throws InterruptedException
+        {
+            final List<String> assets = VenueOptions.await(client.assets()).stream().map(Asset::symbol).toList();
+            if (!assets.contains(asset))
+            {
+                throw output.wrongArgument(Spelling.noAsset(asset, assets.stream()));
+            }
+            output.refuseIf(custodian == null, asset + " has no funding terms yet: name its --custodian");
+            final Optional<String> missing = FundingTermsChanges.missingLimits(asset, APPROVAL, CUSTODIAN_LIMIT,
+                option -> (APPROVAL.equals(option) ? approvalAbove : custodianDayLimit) != null);
+            if (missing.isPresent())
+            {
+                throw output.wrongArgument(missing.get());
+            }
         }
     }
 

@@ -14,9 +14,8 @@ public final class BustCommand extends ChangeCommand
     @Parameters(index = "0", paramLabel = "MATCH_ID", description = "The trade's match id.")
     private long matchId;
 
-    @Option(names = "--symbol", paramLabel = "SYMBOL",
-        description = "The symbol of the trade's instrument. A venue with shards needs it, as each counts its own " +
-        "trades.")
+    @Option(names = "--symbol", required = true, paramLabel = "SYMBOL",
+        description = "The symbol of the trade's instrument, so that a mistyped match id busts no trade of another.")
     private String symbol;
 
     @Override

@@ -2,7 +2,6 @@ package io.gavel.ops.market;
 
 import io.gavel.client.GavelClient;
 import io.gavel.client.InstrumentGroup;
-import io.gavel.client.TradingHours;
 import io.gavel.ops.action.CalendarChanges;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.ChangeCommand;
@@ -46,11 +45,12 @@ public final class CalendarCommand extends CommandGroup
         @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "The calendar, JSON.")
         private Path file;
 
-        @Option(names = "--defaults", description = "The usual hours, Monday to Friday, instead of a file.")
+        @Option(names = "--defaults",
+            description = "The usual hours, Monday to Friday, instead of a file. Holidays and half days stay.")
         private boolean isDefaults;
 
         @Option(names = "--zone", paramLabel = "ZONE",
-            description = "With --defaults: the time zone of the hours (default: America/New_York).")
+            description = "With --defaults: the time zone of the hours (default: as it is, at first America/New_York).")
         private String zone;
 
         @Override
@@ -63,8 +63,7 @@ public final class CalendarCommand extends CommandGroup
             {
                 return CalendarChanges.set(groupId, CalendarFile.read(file));
             }
-            return CalendarChanges.set(
-                groupId, TradingHours.standard(CalendarFile.zone(zone == null ? "America/New_York" : zone, "--zone")));
+            return CalendarChanges.setUsualHours(groupId, zone == null ? null : CalendarFile.zone(zone, "--zone"));
         }
     }
 

@@ -1,11 +1,11 @@
 package io.gavel.ops.market;
 
-import io.gavel.client.Collar;
 import io.gavel.client.GavelClient;
 import io.gavel.client.TradingState;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.MarketChanges;
+import io.gavel.ops.action.MarketChanges.CollarParts;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.QueryCommand;
@@ -15,6 +15,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -29,11 +30,10 @@ import picocli.CommandLine.Parameters;
     })
 public final class CollarCommand extends CommandGroup
 {
-    /** Sets both bands. */
+    /** Changes the parts that it names. */
     @Command(name = "set",
         description = "Set an instrument's price limits: the static band rejects orders with far-off prices, and " +
-            "the dynamic band pauses trading after a sudden move. A band that you leave out is turned " +
-            "off.")
+            "the dynamic band pauses trading after a sudden move. What you leave out stays as it is.")
     static final class Set extends ChangeCommand
     {
         @Parameters(index = "0", paramLabel = "SYMBOL", description = "The instrument's symbol.")
@@ -44,24 +44,24 @@ public final class CollarCommand extends CommandGroup
             "it is).")
         private BigDecimal reference;
 
-        @Option(names = "--static", paramLabel = "BPS", defaultValue = "0",
-            description = "Basis points around the reference; limit prices outside are refused.")
-        private int staticBandBps;
+        @Option(names = "--static", paramLabel = "BPS",
+            description = "Basis points around the reference, outside of which nothing trades; 0 for none.")
+        private Integer staticBandBps;
 
-        @Option(names = "--dynamic", paramLabel = "BPS", defaultValue = "0",
-            description = "Basis points around the last trade; what would trade outside begins an auction.")
-        private int dynamicBandBps;
+        @Option(names = "--dynamic", paramLabel = "BPS",
+            description = "Basis points around the last trade; what would trade outside begins an auction. 0 for " +
+            "none. A new instrument has 1000.")
+        private Integer dynamicBandBps;
 
         @Option(names = "--pause", paramLabel = "DURATION",
-            description = "How long that auction lasts, such as 2m.")
+            description = "How long that auction lasts (at first: 2m).")
         private Duration pause;
 
         @Override
         protected Change change()
         {
-            output.refuseIf(pause != null && dynamicBandBps == 0, "--pause goes with --dynamic");
-            return MarketChanges.collar(
-                symbol, new Collar(reference, staticBandBps, dynamicBandBps, pause == null ? Duration.ZERO : pause));
+            output.refuseIf(pause != null && Objects.equals(dynamicBandBps, 0), "--pause needs a dynamic band");
+            return MarketChanges.collar(symbol, new CollarParts(reference, staticBandBps, dynamicBandBps, pause));
         }
     }
 

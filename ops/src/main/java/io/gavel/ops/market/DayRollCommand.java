@@ -29,14 +29,14 @@ public final class DayRollCommand extends CommandGroup
         @Parameters(index = "0", paramLabel = "TIME", description = "Such as 17:00.")
         private String time;
 
-        @Option(names = "--zone", paramLabel = "ZONE", defaultValue = "UTC",
-            description = "The time zone of TIME (default: ${DEFAULT-VALUE}).")
+        @Option(names = "--zone", paramLabel = "ZONE",
+            description = "The time zone of TIME (default: as it is, and at first UTC).")
         private String zone;
 
         @Override
         protected Change change()
         {
-            return MarketChanges.roll(MarketChanges.parseRoll(time, zone));
+            return MarketChanges.roll(time, zone);
         }
     }
 

@@ -46,7 +46,8 @@ public final class LimitCommand extends CommandGroup
     private static final String TYPES = "MAX_ORDER_LOTS, MAX_ORDER_NOTIONAL, MAX_DAY_LOTS, MAX_DAY_NOTIONAL, " +
         "MAX_POSITION_LOTS, MAX_OPEN_ORDERS, ORDER_RATE, RESTRICTED, CL_ORD_ID_WINDOW, MAX_DAY_WORTH or " +
         "MAX_OPEN_WORTH.";
-    private static final String ASSET = "For a WORTH limit: the quote asset whose instruments count together.";
+    private static final String ASSET = "The currency of a limit in money. A NOTIONAL limit applies to each " +
+        "instrument that is priced in it, and a WORTH limit to all of those together.";
 
     /** What is bounded, as people write it. */
     enum Type
@@ -66,9 +67,9 @@ public final class LimitCommand extends CommandGroup
                 throw output.wrongArgument(
                     this + " is for all instruments of a quote asset: give --asset, such as USD, and no --symbol");
             }
-            if (!isWorth() && asset != null)
+            if (!isWorth() && asset != null && !RiskChanges.isNotional(LimitType.valueOf(name())))
             {
-                throw output.wrongArgument(this + " takes no --asset: only MAX_DAY_WORTH and MAX_OPEN_WORTH do");
+                throw output.wrongArgument(this + " takes no --asset: only the NOTIONAL and WORTH limits do");
             }
         }
 
@@ -76,7 +77,7 @@ public final class LimitCommand extends CommandGroup
             final Party owner, final String symbol, final String asset, final BigDecimal value, final int burst)
         {
             return isWorth() ? WorthLimits.change(owner, WorthType.valueOf(name()), asset, value) :
-                RiskChanges.limit(owner, LimitType.valueOf(name()), symbol, value, burst);
+                RiskChanges.limit(owner, LimitType.valueOf(name()), symbol, asset, value, burst);
         }
     }
 
@@ -92,8 +93,8 @@ public final class LimitCommand extends CommandGroup
 
         @Parameters(index = "3", arity = "0..1", paramLabel = "VALUE",
             description = "The limit, in the unit of its type: lots, orders, ids, or orders a second. RESTRICTED " +
-            "takes no value. A NOTIONAL limit with --symbol is an amount of money. Without --symbol it counts the " +
-            "smallest units of each instrument's quote asset, such as cents. A WORTH limit is an amount of --asset.")
+            "takes no value. A WORTH limit is an amount of --asset. So is a NOTIONAL limit, or with --symbol an " +
+            "amount of that instrument's quote asset.")
         private BigDecimal value;
 
         @Option(names = "--symbol", paramLabel = "SYMBOL", description = "For this instrument (default: for each).")
@@ -135,7 +136,8 @@ public final class LimitCommand extends CommandGroup
         private Type type;
 
         @Option(names = "--symbol", paramLabel = "SYMBOL",
-            description = "Clear the limit for this instrument (default: the limit that applies to each instrument).")
+            description = "Clear the limit for this instrument (default: the limit that applies to each instrument, " +
+            "in all currencies unless you give --asset).")
         private String symbol;
 
         @Option(names = "--asset", paramLabel = "ASSET", description = ASSET)

@@ -83,7 +83,7 @@ class ApplyTest
         venue = new JvmVenue(1);
         operator = venue.connectOperator();
         final String planned = ok(apply(MARKET, "--dry-run"));
-        assertTrue(planned.contains("  list NO: tick 0.1 USD, lot 1 NO\n"), planned);
+        assertTrue(planned.contains("  list NO: tick 0.1 USD, lot 1 NO, static "), planned);
         assertEquals("no instruments", ok(gavel(venue, "instrument", "list")).strip());
         assertFalse(Files.exists(folder.resolve("secrets")));
         assertEquals(planned.replace("planned, and none made", "made"), ok(apply(MARKET)));
@@ -214,7 +214,7 @@ class ApplyTest
         "instruments: {symbol: X, tick: 0.00001}; USD",
         "instruments: {symbol: X, tick: 0}; expected more than zero",
         "instruments: {symbol: NO, quote: BTC}; can't be changed",
-        "instruments: {symbol: X, dynamicBand: 5}; needs a pause",
+        "instruments: {symbol: X, dynamicBand: 5, pause: 25h}; expected zero to a day",
         "instruments: {symbol: X, referencePrice: 1.001}; does not fit",
         "calendars: {group: 2}; zone is missing",
         "calendars: {group: 1, closed: 10:00}; expected a time after",

@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
+import java.util.Set;
 
 import static io.gavel.ops.apply.FundingAndFeesTest.apply;
 import static io.gavel.ops.apply.FundingAndFeesTest.assertRefused;
@@ -61,22 +62,18 @@ class LimitUnitsTest
     }
 
     @Test
-    void shouldKeepTheMeaningOfABareNumberAndWarnOfIt() throws Exception
-    {
-        final Plan plan = apply(sandbox, limit("MAX_DAY_NOTIONAL, value: 50000"));
-
-        assertEquals(List.of(50_000L), countedValues());
-        assertEquals("set MAX_DAY_NOTIONAL of account bob to 5 EUR", sentence(plan));
-        assertNote(plan, "counts in minor units");
-    }
-
-    @Test
-    void shouldTellWhatANotionalIsInEachQuoteAsset() throws Exception
+    void shouldKeepANotionalForEachCurrency() throws Exception
     {
         final Plan plan = apply(sandbox,
             "instruments: [{symbol: ACME, quote: BTC}]\n" + limit("MAX_DAY_NOTIONAL, value: 50000 EUR"));
 
-        assertNote(plan, "is 5 BTC or 50000 EUR");
+        assertEquals("set MAX_DAY_NOTIONAL of account bob to 50000 EUR", sentence(plan));
+        assertNote(plan, "are refused: MAX_DAY_NOTIONAL of account bob in BTC");
+        apply(sandbox, limit("MAX_DAY_NOTIONAL, value: 2 BTC"));
+        assertEquals(Set.of(500_000_000L, 200_000_000L), Set.copyOf(countedValues()));
+        assertEquals(0, apply(sandbox, export(sandbox)).size());
+        assertEquals(1, apply(sandbox, limit("MAX_DAY_NOTIONAL, value: none")).size());
+        assertEquals(List.of(), countedValues());
     }
 
     @Test
@@ -89,6 +86,7 @@ class LimitUnitsTest
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
         "MAX_DAY_NOTIONAL, symbol: SAP, value: 1 BTC; SAP is priced in EUR",
+        "MAX_DAY_NOTIONAL, value: 50000; an amount with its currency",
         "MAX_DAY_NOTIONAL, value: 1 GBP; there is no asset GBP",
         "MAX_DAY_NOTIONAL, value: 1 BTC, asset: EUR; an amount of EUR",
         "MAX_DAY_NOTIONAL, value: -1 EUR; an amount from 0 on",

@@ -122,7 +122,8 @@ class LostCommandTest
             {
                 venue.ok("participant add " + who + " --new-password-file " + dir.resolve("password"));
             }
-            venue.ok("funding set USD --custodian bank --why kept");
+            venue.ok("funding set USD --custodian bank --approval-above none --custodian-day-limit none " +
+                "--one-person --why kept");
             addKey(venue);
             venue.ok("funding destination add USD thief" + venue.as("alice"));
             venue.ok("funding destination add USD exchange --tag 7" + venue.as("alice"));

@@ -1,5 +1,6 @@
 package io.gavel.ops.capacity;
 
+import io.gavel.client.Collar;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
@@ -101,7 +102,7 @@ class CapacityOnNodesTest
             final GavelOperator operator = client.operator().because("test");
             operator.addAsset("USD", 2).join();
             operator.addAsset("ACME", 0).join();
-            operator.addInstrument("ACME", "ACME", "USD", new BigDecimal("0.01"), BigDecimal.ONE).join();
+            operator.addInstrument("ACME", "ACME", "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE).join();
             final long account = operator.addAccount(0).join().resultId();
             operator.deposit(account, "USD", new BigDecimal("1000")).join();
             await().atMost(BOUND).until(() -> gavel("status").out().contains("CRITICAL: The venue refuses new orders"));

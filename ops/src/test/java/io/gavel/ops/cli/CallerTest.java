@@ -45,7 +45,7 @@ class CallerTest
     @ParameterizedTest
     @CsvSource({
         "kill participant bob, All open orders of participant bob will be cancelled",
-        "bust 7, Trade 7 will be reversed",
+        "bust 7 --symbol A, Trade 7 will be reversed",
         "order cancel-all --side buy, Cancel all buy orders for every instrument of every participant",
         "account withdraw 3 5 USD, Take 5 USD out of account 3",
         "account status 3 CLOSED, closing is for good"})

@@ -1,5 +1,6 @@
 package io.gavel.ops.console;
 
+import io.gavel.client.Collar;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
@@ -81,7 +82,7 @@ class ClusterConsoleTest extends ConsoleFixture
             final GavelOperator operator = client.operator().because("opening day");
             Shares.addAsset(operator, "USD", 2);
             Shares.addAsset(operator, "AAPL", 0);
-            operator.addInstrument("AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE).get();
+            operator.addInstrument("AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE).get();
             final long bob = operator.addParticipant("bob", "bob's secret".toCharArray(), Role.TRADER).get().resultId();
             accountId = operator.addAccount((int)bob).get().resultId();
             operator.deposit(accountId, "USD", new BigDecimal("1000000")).get();

@@ -88,7 +88,7 @@ class ForgottenPaymentsTest
         done(rig.venue.operatorClient().addApiKey(banks.key()));
         bank = new TradedVenue.Trader(bankId, 0, banks.key().keyId(), banks.secret(), null);
         trader = rig.venue.trader();
-        Map.of("USD", bankId, "BTC", GavelOperator.NO_PARTICIPANT).forEach((asset, id) -> done(staff.setTerms(
+        Map.of("USD", bankId, "BTC", GavelOperator.NO_PARTICIPANT).forEach((asset, id) -> done(staff.setTermsAlone(
             new FundingTerms(asset, id, BigDecimal.ONE, BigDecimal.ZERO, null, null, Duration.ZERO, null))));
         final String keyId = rig.venue.add(key(trader.participantId()).withdrawing()).key().keyId();
         done(trader.sdk().funding().addDestination("USD", "home", "", keyId));

@@ -107,7 +107,7 @@ class OverviewTest
     void shouldShowADebtUntilItIsWrittenOff()
     {
         final int bank = (int)done(operator.addParticipant("bank", "secret".toCharArray(), Role.CUSTODIAN));
-        done(rig.venue.funding().setTerms(
+        done(rig.venue.funding().setTermsAlone(
             new FundingTerms("USD", bank, BigDecimal.ZERO, BigDecimal.ZERO, null, null, Duration.ZERO, null)));
         final TradedVenue.Trader trader = rig.venue.trader();
         final long id = trader.accountId();

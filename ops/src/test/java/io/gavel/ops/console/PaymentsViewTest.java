@@ -52,7 +52,7 @@ class PaymentsViewTest
         final int bank = (int)done(rig.venue.operator().addParticipant("bank", PASSWORD.toCharArray(), Role.CUSTODIAN));
         done(rig.venue.operator().addParticipant("signup", PASSWORD.toCharArray(), Role.ONBOARDING));
         olga = GavelClient.connect(rig.venue.context("olga").password(PASSWORD.toCharArray()));
-        done(olga.funding().setTerms(new FundingTerms(
+        done(olga.funding().setTermsAlone(new FundingTerms(
             "USD", bank, BigDecimal.TEN, BigDecimal.ONE, null, BigDecimal.valueOf(100), Duration.ZERO, null)));
         rita = new Visitor(rig.console).logOn("rita");
     }

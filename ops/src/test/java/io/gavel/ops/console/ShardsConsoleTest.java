@@ -1,5 +1,6 @@
 package io.gavel.ops.console;
 
+import io.gavel.client.Collar;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
@@ -60,7 +61,7 @@ class ShardsConsoleTest
             {
                 venue.move(symbol, 1);
             }
-            done(operator.addInstrument(symbol, symbol, "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+            done(operator.addInstrument(symbol, symbol, "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE));
             done(operator.deposit(selling, symbol, new BigDecimal(500)));
         }
         ann = GavelClient.connect(venue.context("ann").allShards());

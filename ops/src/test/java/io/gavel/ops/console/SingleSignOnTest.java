@@ -424,7 +424,7 @@ class SingleSignOnTest extends ConsoleFixture
     {
         try (GavelClient olga = connect("olga", PASSWORD))
         {
-            done(olga.funding().setTerms(new FundingTerms("USD", add("bank", Role.CUSTODIAN), BigDecimal.ONE,
+            done(olga.funding().setTermsAlone(new FundingTerms("USD", add("bank", Role.CUSTODIAN), BigDecimal.ONE,
                 BigDecimal.ZERO, null, BigDecimal.ONE, Duration.ZERO, null)));
         }
         final FundingDesk desk = trader.sdk().funding();

@@ -49,7 +49,8 @@ class StaffActionsTest
         console = new Console(rig.wholeSettings(1));
         olga = new Visitor(console).logOn("olga");
         olga.carryOut("add-custodian", arguments("name=bank"), "set-up");
-        olga.carryOut("funding-terms", arguments("asset=USD custodian=bank destination-wait=0s"), "set-up");
+        olga.carryOut("funding-terms", arguments("asset=USD custodian=bank destination-wait=0s " +
+            "approval-above=none custodian-day-limit=none one-person=yes"), "set-up");
     }
 
     @AfterAll
@@ -79,6 +80,7 @@ class StaffActionsTest
         deposit       | reference=\u00fc            | printable ASCII
         funding-terms | asset=GOLD                  | no asset GOLD
         funding-terms | asset=AAPL                  | name its custodian
+        funding-terms | asset=AAPL custodian=bank   | give approval-above
         funding-terms | custodian=rita              | is a RISK_OFFICER
         funding-terms | destination-wait=soon       | no duration
         funding-terms | day-limit=much              | day-limit
@@ -185,14 +187,16 @@ class StaffActionsTest
         final Function<String, String> plan = given ->
             olga.post("/api/plans/funding-terms", Map.of("arguments", arguments(given))).body();
 
-        assertTrue(plan.apply("asset=USD custodian=successor").contains("credit them a second time"));
+        assertTrue(plan.apply("asset=USD custodian=successor").contains("two-person control begins"));
+        assertTrue(plan.apply("asset=USD custodian=successor one-person=yes").contains("credit them a second time"));
         assertTrue(plan.apply("asset=USD custodian=bank").contains("\"Open withdrawals keep their fee.\"]"));
     }
 
     @Test
     void shouldKeepTheFundingTermsThatAreLeftEmpty()
     {
-        olga.carryOut("funding-terms", arguments("asset=BTC custodian=bank day-limit=2 approval-above=1"), "test");
+        olga.carryOut("funding-terms", arguments(
+            "asset=BTC custodian=bank day-limit=2 approval-above=1 custodian-day-limit=none one-person=yes"), "test");
 
         assertEquals("BTC: custodian bank, minimum 0.50000000, fee 0.00000000, daily limit none, approval above " +
             "1.00000000, new destinations wait 24h, custodian's daily limit none.", olga.carryOut("funding-terms",

@@ -96,7 +96,7 @@ class FundingCommandsTest extends FundingFixture
             done("funding set USD --day-limit 900 --approval-above none --destination-wait 90m --why test"));
         refused("funding withdraw 10 USD token-1" + ALICE, "DESTINATION_TOO_NEW");
         refused("funding set AAPL --fee 1 --why test", "name its --custodian");
-        refused("funding set USD --custodian alice --why test", "INVALID_ROLE");
+        refused("funding set USD --custodian alice --one-person --why test", "INVALID_ROLE");
         refused("funding set USD --day-limit lots --why test", "--day-limit 'lots' is not a decimal number");
         refused("funding set USD --destination-wait 3 --why test", "--destination-wait '3' is no duration");
         done("funding set USD --custodian none --why test");
@@ -109,13 +109,14 @@ class FundingCommandsTest extends FundingFixture
         start(1);
         done("participant add bank2 --role CUSTODIAN --new-password-file " + folder.resolve("bank.password"));
         final String warning = "bank2 must not report the deposits that the other one has reported";
-        final Path file = Files.writeString(folder.resolve("next.yaml"), "funding: [{asset: USD, custodian: bank2}]");
+        final Path file = Files.writeString(
+            folder.resolve("next.yaml"), "{onePerson: true, funding: [{asset: USD, custodian: bank2}]}");
 
         says("apply " + file + " --dry-run", warning);
-        assertEquals("", run("funding set AAPL --custodian bank2 --why first").err());
+        assertEquals("", run("funding set AAPL --custodian bank2 --why first" + FIRST).err());
         assertEquals("", run("funding set USD --custodian bank --why same").err());
         assertEquals("", run("funding set USD --custodian none --why stop").err());
-        final Run replaced = run("funding set USD --custodian bank2 --why next");
+        final Run replaced = run("funding set USD --custodian bank2 --one-person --why next");
         assertTrue(replaced.status() == 0 && replaced.err().contains(warning), replaced::toString);
     }
 
@@ -236,7 +237,7 @@ class FundingCommandsTest extends FundingFixture
     void shouldSayThatFundingIsWhyACorporateActionIsRefused() throws Exception
     {
         start(2);
-        done("funding set AAPL --custodian bank --why test");
+        done("funding set AAPL --custodian bank --why test" + FIRST);
         done("funding deposit @alice 10 AAPL --reference in-1 --status PENDING" + BANK);
         refused("corporate-action split AAPL 2:1 --why test", "AAPL has open payments, which");
 

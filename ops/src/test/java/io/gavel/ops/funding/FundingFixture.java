@@ -21,6 +21,8 @@ abstract class FundingFixture
 {
     static final String ALICE = " --participant alice";
     static final String BANK = " --participant bank --why test";
+    /** What the first terms of an asset must say. */
+    static final String FIRST = " --approval-above none --custodian-day-limit none --one-person";
 
     private static final String MARKET = """
         assets: [{symbol: USD, decimals: 2}, {symbol: AAPL, decimals: 0}]
@@ -28,7 +30,10 @@ abstract class FundingFixture
         participants: [{name: house}, {name: alice}, {name: bank, role: CUSTODIAN}, {name: rita, role: RISK_OFFICER}]
         accounts: [{name: house}, {name: alice}]
         feeAccount: house
-        funding: [{asset: USD, custodian: bank, minimum: 10, fee: 1, approvalAbove: 500, destinationWait: 0}]
+        onePerson: true
+        funding:
+          - {asset: USD, custodian: bank, minimum: 10, fee: 1, approvalAbove: 500, custodianDayLimit: none,
+             destinationWait: 0}
         """;
 
     @TempDir

@@ -130,7 +130,7 @@ class ReconcileCommandTest extends FundingFixture
             connect(GavelClient::connect, cluster.membersText(), TestCluster.OPERATOR_PASSWORD);
             applyMarket();
             fundAlice();
-            done("funding set AAPL --custodian bank --destination-wait 0s --why test");
+            done("funding set AAPL --custodian bank --destination-wait 0s --why test" + FIRST);
             done("funding destination add AAPL depot" + ALICE);
             final long position = cluster.statusLong(0, "commitPosition");
             Files.writeString(folder.resolve("deposits.txt"), "in-1 2 AAPL 100@1 CREDITED\n");
@@ -168,7 +168,8 @@ class ReconcileCommandTest extends FundingFixture
 
             done("participant add vault --role CUSTODIAN --new-password-file " + folder.resolve("bank.password"));
             says("funding review", "bank will pay them\nthe custodian vault has no asset");
-            says("funding set APEX --custodian vault --why test", "withdrawals of APEX still wait for a custodian");
+            says("funding set APEX --custodian vault --one-person --why test",
+                "withdrawals of APEX still wait for a custodian");
         }
     }
 

@@ -10,6 +10,8 @@ import io.gavel.schema.AddInstrumentDecoder;
 import io.gavel.schema.AddParticipantDecoder;
 import io.gavel.schema.AdjustBalanceDecoder;
 import io.gavel.schema.BustTradeDecoder;
+import io.gavel.schema.CalendarQueryDecoder;
+import io.gavel.schema.CalendarReplyEncoder;
 import io.gavel.schema.CancelOrdersDecoder;
 import io.gavel.schema.CorrectTradeDecoder;
 import io.gavel.schema.GroupQueryDecoder;
@@ -110,10 +112,12 @@ class OperatorCommandsTest
             "instrumentId=2|groupId=5|feeClass=-1", new SetInstrumentDecoder(), "instrument set LOTS --group 5");
         assertPrints("LOTS is in group 5 and in fee class 1", assertSends("instrumentId=2|groupId=5|feeClass=1",
             new SetInstrumentDecoder(), "instrument set LOTS --group 5 --fee-class 1"));
+        answerStates();
         assertSends("referencePriceTicks=21|pauseNs=120000000000|instrumentId=2|staticBandBps=1000|dynamicBandBps=300",
             new SetCollarDecoder(), "collar set LOTS --reference 1.05 --static 1000 --dynamic 300 --pause 2m");
+        answerStates();
         assertSends("referencePriceTicks=0|pauseNs=0|instrumentId=2|staticBandBps=0|dynamicBandBps=0",
-            new SetCollarDecoder(), "collar set LOTS");
+            new SetCollarDecoder(), "collar set LOTS --static 0 --dynamic 0");
     }
 
     @Test
@@ -129,6 +133,13 @@ class OperatorCommandsTest
         assertTrue(sent.contains("|weekdays=1|zone=Asia/Tokyo|why=2027|transitions=[("), sent);
         assertTrue(
             sent.endsWith("|offsetSecond=32400)]|days=[(date=20819|closingAuctionSecond=0|kind=HOLIDAY)]"), sent);
+        venue.page(CalendarQueryDecoder.TEMPLATE_ID, (out, correlationId) ->
+        {
+            final CalendarReplyEncoder none = new CalendarReplyEncoder()
+                .wrapAndApplyHeader(out, 0, new MessageHeaderEncoder()).correlationId(correlationId).weekdays((short)0);
+            none.daysCount(0);
+            return HEADER + none.encodedLength();
+        });
         Run.against(venue, "calendar", "set", "0", "--defaults", "--why", "usual");
         final String usual = venue.lastCommand(new SetCalendarDecoder());
         assertTrue(usual.contains("|weekdays=31|zone=America/New_York|why=usual|"), usual);
@@ -243,8 +254,8 @@ class OperatorCommandsTest
             final LimitReplyEncoder reply = new LimitReplyEncoder()
                 .wrapAndApplyHeader(out, 0, new MessageHeaderEncoder()).correlationId(correlationId).nextRow(0);
             reply.limitsCount(2)
-                .next().value(100).burst(20).instrumentId(0).limitType(LimitType.ORDER_RATE)
-                .next().value(125_000).burst(0).instrumentId(2).limitType(LimitType.MAX_ORDER_NOTIONAL);
+                .next().value(100).burst(20).instrumentId(0).limitType(LimitType.ORDER_RATE).assetId(0)
+                .next().value(125_000).burst(0).instrumentId(2).limitType(LimitType.MAX_ORDER_NOTIONAL).assetId(0);
             return HEADER + reply.encodedLength();
         });
         venue.page(AccountListQueryDecoder.TEMPLATE_ID, (out, correlationId) ->
@@ -279,7 +290,8 @@ class OperatorCommandsTest
             "fromAccountId=3|toAccountId=4|amountMinor=125000|requestKey=78|assetId=1", new TransferDecoder(),
             "account transfer 3 4 12.5 USD --key 78"));
         assertSends("decimals=8|symbol=BTC", new AddAssetDecoder(), "asset add BTC --decimals 8");
-        assertSends("tickSize=10000000000|lotSize=1|baseAssetId=3|quoteAssetId=1|symbol=LOTS/USD",
+        assertSends("tickSize=10000000000|lotSize=1|baseAssetId=3|quoteAssetId=1|symbol=LOTS/USD|" +
+            "referencePriceTicks=0|pauseNs=120000000000|staticBandBps=0|dynamicBandBps=1000",
             new AddInstrumentDecoder(), "instrument add LOTS/USD --base LOTS");
         assertSends("participantId=-1|feeClass=1|makerRate=50|takerRate=250|auctionRate=0", new SetFeesDecoder(),
             "fees set --class 1 --maker 0.5 --taker 2.50 --auction 0");
@@ -288,7 +300,8 @@ class OperatorCommandsTest
             "participantId=9|feeClass=0|makerRate=0|takerRate=100|auctionRate=100", new SetFeesDecoder(),
             "fees set --for bob --maker 0 --taker 1 --auction 1"));
         assertSends("accountId=3", new SetFeeAccountDecoder(), "fees account 3");
-        assertPrints("trade 8 is void", assertSends("matchId=8", new BustTradeDecoder(), "bust 8"));
+        assertPrints("trade 8 is void",
+            assertSends("matchId=8|instrumentId=2", new BustTradeDecoder(), "bust 8 --symbol LOTS"));
         assertPrints("trade 8 is now 500 LOTS @ 1.05",
             assertSends("matchId=8|priceTicks=21|quantityLots=5|tickSize=0|lotSize=0|instrumentId=2",
             new CorrectTradeDecoder(), "correct 8 --symbol LOTS --price 1.05 --quantity 500"));
@@ -324,7 +337,7 @@ class OperatorCommandsTest
         assertPrints("account 42 of bob is open",
             assertSends("participantId=9|status=VERIFIED", new AddAccountDecoder(), "account create --for bob"));
         Run.against(venue, "instrument", "add", "LOTS");
-        assertTrue(venue.lastCommand(new AddInstrumentDecoder()).endsWith("|why=unspecified"));
+        assertTrue(venue.lastCommand(new AddInstrumentDecoder()).contains("|why=unspecified|"));
         answerParticipants();
         final Run nobody = Run.against(venue, "kill", "participant", "nobody", "--why", "x");
         assertEquals(2, nobody.status());
@@ -365,14 +378,14 @@ class OperatorCommandsTest
             Run.against(venue, "limit", "list", "account", "3").err().strip());
         venue.answerWith(RejectReason.TRADE_BUSTED);
         assertEquals("gavel bust: TRADE_BUSTED: the trade is void already",
-            Run.against(venue, "bust", "8", "--why", "x").err().strip());
+            Run.against(venue, "bust", "8", "--symbol", "LOTS", "--why", "x").err().strip());
     }
 
     @Test
     void shouldAskForAReasonOfEveryCommandThatChangesTheMarket()
     {
         final List<String> changing = List.of("phase set 1 CLOSED", "halt A", "resume A", "calendar set 1 --defaults",
-            "collar set A", "fees set --maker 1 --taker 1 --auction 1", "fees account 1", "bust 1",
+            "collar set A", "fees set --maker 1 --taker 1 --auction 1", "fees account 1", "bust 1 --symbol A",
             "correct 1 --symbol A --price 1 --quantity 1", "limit set account 1 MAX_ORDER_LOTS 1",
             "limit clear account 1 MAX_ORDER_LOTS", "kill market", "release market", "instrument set A --group 1",
             "account status 1 CLOSED", "account transfer 1 2 3 USD", "order cancel-all");

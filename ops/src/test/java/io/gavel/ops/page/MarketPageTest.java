@@ -3,6 +3,7 @@ package io.gavel.ops.page;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.client.Collar;
 import io.gavel.gateway.ServedOutside;
 import io.gavel.gateway.book.OutsideMarket;
 import io.gavel.gateway.projection.Retention;
@@ -121,7 +122,8 @@ class MarketPageTest extends PageFixture
         final String symbol = "BTC/USDT";
         asset("BTC", 8);
         asset("USDT", 6);
-        done(sandbox.operator().addInstrument(symbol, "BTC", "USDT", new BigDecimal("0.1"), new BigDecimal("0.0001")));
+        done(sandbox.operator().addInstrument(
+            symbol, "BTC", "USDT", new BigDecimal("0.1"), new BigDecimal("0.0001"), Collar.NONE));
         trade(symbol, Side.BUY, "0.0005", "50000.2");
         order(symbol, Side.BUY, "0.25", "50000.1");
         order(symbol, Side.BUY, "0.1", "50000.0");

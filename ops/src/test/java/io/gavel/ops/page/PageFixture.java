@@ -1,6 +1,7 @@
 package io.gavel.ops.page;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.Collar;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.MassCancel;
 import io.gavel.client.NewOrder;
@@ -106,7 +107,8 @@ abstract class PageFixture extends BrowserFixture
     void list(final String symbol)
     {
         asset(symbol, 0);
-        done(sandbox.operator().addInstrument(symbol, symbol, "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+        done(sandbox.operator().addInstrument(
+            symbol, symbol, "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE));
     }
 
     /** The clock then shows 14:31, and MSFT has had the matches 1 and 2. */

@@ -1,5 +1,6 @@
 package io.gavel.ops.retention;
 
+import io.gavel.client.Collar;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
@@ -65,7 +66,7 @@ final class BusyVenue implements AutoCloseable
             final GavelOperator operator = admin.operator();
             operator.addAsset("USD", 2).join();
             operator.addAsset("AAPL", 0).join();
-            operator.addInstrument("AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE).join();
+            operator.addInstrument("AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE).join();
             final long id = operator.addParticipant("busy", cluster.operatorPassword(), Role.TRADER).join().resultId();
             account = operator.addAccount((int)id).join().resultId();
             operator.deposit(account, "USD", BigDecimal.valueOf(1_000)).join();

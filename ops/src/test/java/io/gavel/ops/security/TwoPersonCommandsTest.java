@@ -37,6 +37,7 @@ class TwoPersonCommandsTest
     private static final String PASSWORD = TestCluster.OPERATOR_PASSWORD;
     private static final Pattern PROPOSAL = Pattern.compile("proposal confirm (\\d+)");
     private static final Pattern PROPOSALS = Pattern.compile("in this order: ([\\d ]+),");
+    private static final String NO_LIMITS = " --approval-above none --custodian-day-limit none";
     private static final String ALERT = "exempted a logon";
 
     @TempDir
@@ -60,7 +61,8 @@ class TwoPersonCommandsTest
         proposed("olga", "staff two-person on --why live");
         assertSays("two-person control is on", run("otto", "staff two-person on --why live"));
 
-        final String terms = proposed("olga", "funding set USD --custodian bank --destination-wait 0s --why bank");
+        final String terms =
+            proposed("olga", "funding set USD --custodian bank --destination-wait 0s --why bank" + NO_LIMITS);
         assertSays("approval above none, destination wait 0s", run("otto", "proposal list"));
         assertSays("proposed it yourself", run("olga", "proposal confirm " + terms + " --why mine"));
         assertSays("is carried out", run("otto", "proposal confirm " + terms + " --why read"));
@@ -93,7 +95,7 @@ class TwoPersonCommandsTest
             participants: [{name: bob}, {name: cleo}]
             accounts: [{name: bob, status: PENDING}, {name: cleo}]
             feeAccount: cleo
-            funding: [{asset: USD, custodian: bank}]
+            funding: [{asset: USD, custodian: bank, approvalAbove: none, custodianDayLimit: none}]
             """;
         final Path file = dir.resolve("market.yaml");
         final String apply = "apply " + file + " --why growth";
@@ -115,7 +117,7 @@ class TwoPersonCommandsTest
     void shouldReconcileAListThatIsLongerThanOnePersonsProposals() throws Exception
     {
         launchUnderControl();
-        confirm("USD", proposed("olga", "funding set USD --custodian bank --why bank"));
+        confirm("USD", proposed("olga", "funding set USD --custodian bank --why bank" + NO_LIMITS));
         final Path list = Files.writeString(dir.resolve("list.csv"), IntStream.rangeClosed(1, 34)
             .mapToObj(n -> "CREDITED,1,10,wire-" + n)
             .collect(Collectors.joining("\n", "status,account,amount,reference\n", "\n")));

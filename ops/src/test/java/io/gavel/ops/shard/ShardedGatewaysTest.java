@@ -1,5 +1,6 @@
 package io.gavel.ops.shard;
 
+import io.gavel.client.Collar;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
@@ -139,7 +140,7 @@ class ShardedGatewaysTest
         for (final String symbol : List.of("AAA", "BBB"))
         {
             done(operator.addAsset(symbol, 0));
-            done(operator.addInstrument(symbol, symbol, "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+            done(operator.addInstrument(symbol, symbol, "USD", new BigDecimal("0.01"), BigDecimal.ONE, Collar.NONE));
         }
     }
 

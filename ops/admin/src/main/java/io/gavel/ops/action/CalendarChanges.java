@@ -2,15 +2,18 @@ package io.gavel.ops.action;
 
 import io.gavel.client.TradingHours;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.VenueOptions;
 
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.ResolverStyle;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /** Sets trading calendars, and reads their parts as people write them. */
 public final class CalendarChanges
@@ -33,6 +36,20 @@ public final class CalendarChanges
             new Change.Outcome(Output.object().put("groupId", groupId).put("zone", hours.zone().getId())
             .put("holidays", hours.holidays().size()).put("halfDays", hours.halfDays().size()),
             "group " + groupId + " trades " + words));
+    }
+
+    /** Sets the usual times and weekdays. Holidays and half days stay, and so does the zone if it is null. */
+    public static Change setUsualHours(final int groupId, final ZoneId zone)
+    {
+        return new Change("Group " + groupId + " will trade from 09:30 to 16:00, Monday to Friday" +
+            (zone == null ? "." : ", by the clock of " + zone.getId() + "."),
+            List.of("Its holidays and half days stay. Outside these hours, its instruments don't trade."), actor ->
+        {
+            final TradingHours usual = TradingHours.standard(ZoneId.of("America/New_York"));
+            final TradingHours now = VenueOptions.await(actor.client().tradingHours(groupId)).orElse(usual);
+            return set(groupId, new TradingHours(Objects.requireNonNullElse(zone, now.zone()), usual.times(),
+                usual.weekdays(), now.holidays(), now.halfDays())).step().run(actor);
+        });
     }
 
     /** Reads 9:30 or 09:30:00. */

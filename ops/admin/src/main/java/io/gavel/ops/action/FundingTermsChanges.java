@@ -1,6 +1,8 @@
 package io.gavel.ops.action;
 
+import io.gavel.client.AdminReport;
 import io.gavel.client.FundedAsset;
+import io.gavel.client.FundingDesk;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
@@ -8,6 +10,7 @@ import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.venue.Asset;
+import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.TypeConversionException;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,6 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 import static io.gavel.ops.action.FundingTexts.NONE;
 
@@ -48,12 +53,50 @@ public final class FundingTermsChanges
     }
 
     /**
-     * Sets an asset's terms.
+     * Says which of the two limits the first terms of an asset leave out; empty if they state both.
+     *
+     * @param approval  what the user calls the amount above which withdrawals need approval.
+     * @param custodian what he calls the custodian's daily limit.
+     */
+    public static Optional<String> missingLimits(
+        final String asset, final String approval, final String custodian, final Predicate<String> isGiven)
+    {
+        final List<String> missing = new ArrayList<>();
+        if (!isGiven.test(approval))
+        {
+            missing.add(approval + " (how much a trader may withdraw in a day without approval)");
+        }
+        if (!isGiven.test(custodian))
+        {
+            missing.add(custodian + " (how much the custodian may credit in a day)");
+        }
+        return missing.isEmpty() ? Optional.empty() : Optional.of("the first terms of " + asset +
+            " must state each limit, as an amount or as none: give " + String.join(" and ", missing));
+    }
+
+    /**
+     * Whether two-person control begins with terms that name this custodian, unless the venue is one person's.
      *
      * @param known null where the asset has no terms yet.
-     * @param names the participants', by their ids.
      */
-    public static Change set(final FundingTerms known, final FundingTerms terms, final Map<Integer, String> names)
+    public static boolean beginsControl(final GavelClient client, final FundingTerms known, final long custodianId)
+        throws InterruptedException
+    {
+        final boolean getsCustodian =
+            custodianId != GavelOperator.NO_PARTICIPANT && (known == null || custodianId != known.custodianId());
+        return getsCustodian && client.behaviourVersion() >= Feature.CONTROLLED_CUSTODY.behaviour() &&
+            !ProposalChanges.isControlOn(client);
+    }
+
+    /**
+     * Sets an asset's terms.
+     *
+     * @param known         null where the asset has no terms yet.
+     * @param names         the participants', by their ids.
+     * @param beginsControl whether they turn two-person control on.
+     */
+    public static Change set(final FundingTerms known, final FundingTerms terms, final Map<Integer, String> names,
+        final boolean beginsControl)
     {
         final String custodian = names.getOrDefault(terms.custodianId(), NONE);
         final List<String> reach = new ArrayList<>(List.of("Open withdrawals keep their fee."));
@@ -61,16 +104,27 @@ public final class FundingTermsChanges
         {
             reach.add(repeatWarning(terms.asset(), custodian));
         }
+        if (beginsControl)
+        {
+            reach.add("Two-person control begins: whatever moves money or gives access will take two people.");
+        }
         return new Change("The terms of " + terms.asset() + " will be: " + FundingTexts.of(terms, custodian) + ".",
             reach, actor ->
         {
-            actor.send(operator -> actor.client().funding().because(operator.why()).setTerms(terms));
+            actor.send(operator -> send(actor.client().funding().because(operator.why()), terms, beginsControl));
             final FundedAsset funded = funded(actor.client(), terms.asset()).orElseThrow();
             return new Change.Outcome(document(funded, names),
                 terms.asset() + ": " + FundingTexts.of(funded.terms(), custodian) +
                 (funded.isUnreconciled() ? "\nthe venue was restored, so " + FundingTexts.afterRestore(funded) +
-                ": see ./gavel funding review" : ""));
+                ": see ./gavel funding review" : "") +
+                (beginsControl ? "\ntwo-person control is on: it takes two to move money or to give access" : ""));
         });
+    }
+
+    public static CompletableFuture<AdminReport> send(
+        final FundingDesk desk, final FundingTerms terms, final boolean beginsControl)
+    {
+        return beginsControl ? desk.setTerms(terms) : desk.setTermsAlone(terms);
     }
 
     /** Nothing where the asset has no terms. */

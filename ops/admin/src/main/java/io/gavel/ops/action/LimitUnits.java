@@ -4,14 +4,15 @@ import io.gavel.schema.LimitType;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Says what the value of a limit means. The venue keeps a notional in minor units. So one that is set for each
- * instrument is another amount in each quote asset.
+ * Says what the value of a limit means. The venue keeps a notional in minor units. So one that names no asset, as
+ * older behaviours allowed, is another amount in each quote asset.
  *
  * @param quotes the assets in which the limit's instruments are priced.
  */
@@ -27,6 +28,12 @@ public record LimitUnits(List<Asset> quotes)
     public boolean hasQuote(final String symbol)
     {
         return quotes.stream().anyMatch(quote -> quote.symbol().equals(symbol));
+    }
+
+    /** The symbols of the quote assets, but for these. */
+    public List<String> without(final Collection<String> symbols)
+    {
+        return quotes.stream().map(Asset::symbol).filter(symbol -> !symbols.contains(symbol)).toList();
     }
 
     /** Such as "500 lots" or "5 USD", of a value as the venue counts it. */

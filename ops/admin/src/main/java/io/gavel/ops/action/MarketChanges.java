@@ -6,7 +6,9 @@ import io.gavel.client.DayRoll;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.ListingStatus;
+import io.gavel.client.TradingState;
 import io.gavel.ops.action.Change.Outcome;
+import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.TradingPhase;
@@ -84,17 +86,66 @@ public final class MarketChanges
             new Outcome(Output.object().put("groupId", groupId).put("phase", phase.name()), group + " is in " + phase));
     }
 
-    public static Change collar(final String symbol, final Collar collar)
+    /** The parts of a collar that somebody has named. A null part stays as it is. */
+    public record CollarParts(BigDecimal reference, Integer staticBandBps, Integer dynamicBandBps, Duration pause)
     {
-        final String reference = collar.referencePrice() == null ? null : collar.referencePrice().toPlainString();
-        final String bands =
-            "static band " + band(collar.staticBandBps()) + ", dynamic band " + band(collar.dynamicBandBps());
-        return Change.of(symbol + " will get new collars: " + bands + ".",
-            List.of("Reference price: " + Objects.toString(reference, "as it is") + "."),
-            operator -> operator.instruments().setCollar(symbol, collar),
-            new Outcome(Output.object().put("symbol", symbol).put("referencePrice", reference)
+        /** The whole collar. */
+        public Collar over(final TradingState now)
+        {
+            final int dynamic = Objects.requireNonNullElse(dynamicBandBps, now.dynamicBandBps());
+            return new Collar(reference, Objects.requireNonNullElse(staticBandBps, now.staticBandBps()), dynamic,
+                Objects.requireNonNullElse(pause, pauseOf(dynamic, now.pause())));
+        }
+
+        private String words()
+        {
+            return Stream.of(reference == null ? null : "reference price " + reference.toPlainString(),
+                staticBandBps == null ? null : "static band " + band(staticBandBps),
+                dynamicBandBps == null ? null : "dynamic band " + band(dynamicBandBps),
+                pause == null ? null : "pause " + pause.toSeconds() + " s")
+                .filter(Objects::nonNull).collect(Collectors.joining(", "));
+        }
+    }
+
+    public static Change collar(final String symbol, final CollarParts parts)
+    {
+        if (parts.words().isEmpty())
+        {
+            throw new IllegalArgumentException("give a reference price, a band or a pause");
+        }
+        // Refuses a part that is out of bounds before the venue is asked.
+        new Collar(null, Objects.requireNonNullElse(parts.staticBandBps, 0),
+            Objects.requireNonNullElse(parts.dynamicBandBps, 0),
+            Objects.requireNonNullElse(parts.pause, Collar.DEFAULT.pause()));
+        return new Change(symbol + " will get new collars: " + parts.words() + ".",
+            List.of("What is not named here stays as it is."), actor ->
+        {
+            final Collar collar = parts.over(state(actor.client(), symbol));
+            actor.send(operator -> operator.instruments().setCollar(symbol, collar));
+            return new Outcome(Output.object().put("symbol", symbol)
+                .put("referencePrice", parts.reference == null ? null : parts.reference.toPlainString())
                 .put("staticBandBps", collar.staticBandBps()).put("dynamicBandBps", collar.dynamicBandBps())
-                .put("pauseMs", collar.pause().toMillis()), symbol + ": " + bands));
+                .put("pauseMs", collar.pause().toMillis()), symbol + ": static band " + band(collar.staticBandBps()) +
+                ", dynamic band " + band(collar.dynamicBandBps()));
+        });
+    }
+
+    /** The pause of a dynamic band for which none is named: the one before, or else the usual one. */
+    public static Duration pauseOf(final int dynamicBandBps, final Duration before)
+    {
+        if (dynamicBandBps == 0)
+        {
+            return Duration.ZERO;
+        }
+        return before.isZero() ? Collar.DEFAULT.pause() : before;
+    }
+
+    private static TradingState state(final GavelClient client, final String symbol) throws InterruptedException
+    {
+        final String listed = client.instrument(symbol).symbol();
+        return VenueOptions.await(client.tradingStates()).instruments().stream()
+            .filter(each -> each.instrument().symbol().equals(listed)).findAny()
+            .orElseThrow(() -> new CommandFailure(symbol + " is not listed, or its shard does not answer"));
     }
 
     public static String band(final int bps)
@@ -245,6 +296,19 @@ public final class MarketChanges
             operator -> roll == null ? operator.day().stopRoll() : operator.day().setRoll(roll), rolling(roll));
     }
 
+    /** Has days roll at a time. A null zone stays as it is, and is UTC at first. */
+    public static Change roll(final String time, final String zone)
+    {
+        final Change named = roll(parseRoll(time, Objects.requireNonNullElse(zone, "UTC")));
+        if (zone != null)
+        {
+            return named;
+        }
+        return new Change("Days will roll at " + time + ", in the same time zone as now, or else UTC.", named.reach(),
+            actor -> VenueOptions.await(actor.client().dayRoll())
+            .map(now -> roll(parseRoll(time, now.zone().getId()))).orElse(named).step().run(actor));
+    }
+
     /** Says when days roll: never for null. */
     public static Outcome rolling(final DayRoll roll)
     {
@@ -277,17 +341,11 @@ public final class MarketChanges
         }
     }
 
-    public static Change bust(final long matchId)
-    {
-        return bust(matchId, null);
-    }
-
-    /** The trade must be of the symbol, which also says which shard has it. Without shards it may be null. */
+    /** The trade must be of the symbol, which also says which shard has it. */
     public static Change bust(final long matchId, final String symbol)
     {
         return Change.of("Trade " + matchId + " will be reversed, fees included. This can't be undone.", List.of(),
-            operator -> symbol == null ? operator.ledger().bustTrade(matchId) :
-            operator.ledger().bustTrade(matchId, symbol),
+            operator -> operator.ledger().bustTrade(matchId, symbol),
             new Outcome(Output.object().put("matchId", matchId).put("state", "BUSTED"),
                 "trade " + matchId + " is void"));
     }

@@ -4,6 +4,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.Proposal;
 import io.gavel.client.Proposals;
 import io.gavel.client.StaffLogon;
+import io.gavel.engine.Limits;
 import io.gavel.engine.participant.StaffLogons;
 import io.gavel.ops.action.Change.Outcome;
 import io.gavel.ops.cli.Behaviours;
@@ -16,6 +17,8 @@ import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
 
 import java.util.List;
+
+import static io.gavel.engine.participant.Proposals.OPERATORS_MIN;
 
 /** What staff do under two-person control. */
 public final class ProposalChanges
@@ -58,6 +61,42 @@ public final class ProposalChanges
                 "on the couriers' machines, and start each courier with --participant " + StaffLogons.COURIER +
                 ". If staff need second factors, exempt it by ./gavel staff logon " + StaffLogons.COURIER + " SERVICE");
         }
+    }
+
+    /**
+     * Refuses to let a custodian begin the control in a venue that could not work under it.
+     *
+     * @param people how many operators have logons of their own.
+     * @param optOut how the user says that one person runs the venue.
+     */
+    public static void requirePeople(final GavelClient client, final long people, final String optOut)
+        throws InterruptedException
+    {
+        if (people < OPERATORS_MIN)
+        {
+            throw new IllegalArgumentException("two-person control begins when an asset gets a custodian. It needs " +
+                OPERATORS_MIN + " operators with logons of their own, as it takes two to let a third back in, and " +
+                "the venue has " + people + ". Add participants of the role OPERATOR. Or, if one person may pay out " +
+                "alone, " + optOut);
+        }
+        if (client.isSharded())
+        {
+            requireCourier(client);
+        }
+    }
+
+    /** The same for the operators that the venue has now. */
+    public static void requirePeople(final GavelClient client, final String optOut) throws InterruptedException
+    {
+        requirePeople(client, StaffChanges.list(client).logons().stream()
+            .filter(each -> each.role() == Role.OPERATOR && !each.isDisabled() && isPersonal(each)).count(), optOut);
+    }
+
+    /** Whether a logon is one person's alone. */
+    public static boolean isPersonal(final StaffLogon logon)
+    {
+        return logon.participantId() != Limits.FIRST_OPERATOR_ID && !logon.name().equals(StaffLogons.COURIER) &&
+            (logon.kind() == LogonKind.PERSON || logon.kind() == LogonKind.PROVIDER);
     }
 
     private static boolean isCourier(final StaffLogon logon)

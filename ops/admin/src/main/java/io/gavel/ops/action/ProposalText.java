@@ -31,7 +31,7 @@ public final class ProposalText
 {
     private static final MessageSchema COMMANDS = MessageSchema.load("admin.xml");
     private static final Set<String> WITHOUT_MEANING = Set.of("clientSeq", "why", "requestKey", "iterations", "salt",
-        "storedKey", "serverKey", "credential", "replaced", "expectedId");
+        "storedKey", "serverKey", "credential", "replaced", "expectedId", "beginsControl");
     private static final Set<String> FLAGS = Set.of("on", "approved", "demanded", "strict", "mayWithdraw", "writeOff",
         "endHold");
     // Where these are 0, the sender has not given them.

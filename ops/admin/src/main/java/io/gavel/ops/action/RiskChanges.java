@@ -1,18 +1,21 @@
 package io.gavel.ops.action;
 
 import io.gavel.client.GavelClient;
-import io.gavel.client.ListingStatus;
 import io.gavel.client.RiskLimit;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.action.Change.Outcome;
+import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Participants;
+import io.gavel.ops.cli.Spelling;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.LimitType;
+import io.gavel.venue.Asset;
 import io.gavel.venue.EnumNames;
 import io.gavel.venue.Feature;
 import io.gavel.venue.LimitKind;
 import io.gavel.venue.LimitShare;
+import io.gavel.venue.SchemaVersion;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.math.BigDecimal;
@@ -22,6 +25,9 @@ import java.util.stream.IntStream;
 /** What bounds or stops somebody's trading. */
 public final class RiskChanges
 {
+    /** The schema version by which a notional for each instrument names its asset. */
+    public static final int CURRENCIES_VERSION = SchemaVersion.numberOf(Feature.LIMIT_CURRENCIES.behaviour());
+
     private RiskChanges()
     {
     }
@@ -63,44 +69,71 @@ public final class RiskChanges
      * Sets a limit, or takes it away.
      *
      * @param symbol null for each instrument.
-     * @param value  money for a notional of one instrument, else a whole number; null takes the limit away.
+     * @param asset  of a notional for each instrument; else null. Without it, such a notional can only be taken away.
+     * @param value  money for a notional, else a whole number; null takes the limit away.
      * @param burst  of an order rate, else 0.
      */
-    public static Change limit(
-        final Party owner, final LimitType type, final String symbol, final BigDecimal value, final int burst)
+    public static Change limit(final Party owner, final LimitType type, final String symbol, final String asset,
+        final BigDecimal value, final int burst)
+    {
+        checkLimit(type, symbol, asset, value);
+        final String terms = (symbol == null ? "" : " for " + symbol) +
+            (asset == null ? "" : " for each instrument that is priced in " + asset) +
+            (burst == 0 ? "" : ", " + burst + " at once");
+        final String bound = value == null ? "taken away" : value.toPlainString();
+        return new Change(type + " of " + owner + " will be " + bound + terms + ".", List.of("Open orders stay."),
+            actor ->
+        {
+            final GavelClient client = actor.client();
+            if (asset != null)
+            {
+                Behaviours.require(client, CURRENCIES_VERSION, "a notional for each instrument");
+            }
+            final long id = owner.lookup().id(client);
+            final RiskLimit limit = new RiskLimit(
+                owner.scope(), id, type, symbol, counted(client, type, symbol, asset, value), burst, asset);
+            actor.send(operator -> operator.risk().setLimit(limit));
+            return new Outcome(document(owner.document(id), limit, client),
+                owner + ": " + type + " is " + (value == null ? bound : shown(limit, client)) + terms +
+                shares(limit, client) + (asset == null ? "" : closedAssets(limit, client)));
+        });
+    }
+
+    private static void checkLimit(
+        final LimitType type, final String symbol, final String asset, final BigDecimal value)
     {
         if (value != null && value.signum() < 0)
         {
             throw new IllegalArgumentException(
                 "VALUE " + value.toPlainString() + ": expected 0 or more; to take a limit away, clear it");
         }
-        final String terms = (symbol == null ? "" : " for " + symbol) + (burst == 0 ? "" : ", " + burst + " at once");
-        final String bound = value == null ? "taken away" : value.toPlainString();
-        return new Change(type + " of " + owner + " will be " + bound + terms + ".", List.of("Open orders stay."),
-            actor ->
+        final boolean takesAsset = isNotional(type) && symbol == null;
+        if (asset != null && !takesAsset)
         {
-            final GavelClient client = actor.client();
-            final long id = owner.lookup().id(client);
-            final RiskLimit limit =
-                new RiskLimit(owner.scope(), id, type, symbol, counted(client, type, symbol, value), burst);
-            actor.send(operator -> operator.risk().setLimit(limit));
-            return new Outcome(document(owner.document(id), limit, client),
-                owner + ": " + type + " is " + (value == null ? bound : withMoney(limit, client)) + terms +
-                shares(limit, client));
-        });
+            throw new IllegalArgumentException(type + (isNotional(type) ?
+                " of " + symbol + " counts in that instrument's quote asset: name either an instrument or an asset" :
+                " is no amount of money, and takes no asset"));
+        }
+        if (asset == null && takesAsset && value != null)
+        {
+            throw new IllegalArgumentException(type + " " + value.toPlainString() + " has no currency: name the " +
+                "asset in which it counts (--asset USD), or one instrument (--symbol)");
+        }
     }
 
-    /** A limit's value. That of a notional is told as an amount of each asset in which it counts. */
-    private static String withMoney(final RiskLimit limit, final GavelClient client) throws InterruptedException
+    /** Tells, as a further line, of the quote assets that the owner's notionals of this type leave out. */
+    private static String closedAssets(final RiskLimit limit, final GavelClient client) throws InterruptedException
     {
-        if (!isNotional(limit.type()) || limit.symbol() != null)
-        {
-            return shown(limit, client);
-        }
-        final LimitUnits units =
-            LimitUnits.of(VenueOptions.await(client.listings()).stream().map(ListingStatus::listing));
-        return shown(limit, client) +
-            (units.quotes().isEmpty() ? "" : ", which is " + units.text(limit.type(), limit.value()));
+        final List<String> limited = VenueOptions.await(client.limits(limit.scope(), limit.ownerId())).stream()
+            .filter(each -> each.type() == limit.type() && each.asset() != null).map(RiskLimit::asset).toList();
+        final List<String> others = quotes(client).without(limited);
+        return limited.isEmpty() || others.isEmpty() ? "" : "\nits orders in " + String.join(" and ", others) +
+            " are refused until it has this limit in that currency too, or for their instrument";
+    }
+
+    private static LimitUnits quotes(final GavelClient client)
+    {
+        return LimitUnits.of(client.instruments().stream());
     }
 
     /** What each shard has of a limit, as a further line; else empty. */
@@ -121,15 +154,15 @@ public final class RiskChanges
 
     /** The value of a {@link #limit} as the venue counts it. */
     public static long counted(
-        final GavelClient client, final LimitType type, final String symbol, final BigDecimal value)
+        final GavelClient client, final LimitType type, final String symbol, final String asset, final BigDecimal value)
     {
         if (value == null)
         {
             return RiskLimit.NONE;
         }
-        if (isNotional(type) && symbol != null)
+        if (isNotional(type))
         {
-            return client.instrument(symbol).quote().toMinor(value, "VALUE");
+            return money(client, symbol, asset).toMinor(value, "VALUE");
         }
         try
         {
@@ -137,36 +170,57 @@ public final class RiskChanges
         }
         catch (final ArithmeticException e)
         {
-            throw new IllegalArgumentException("VALUE " + value.toPlainString() + ": expected a whole number for " +
-                type + (isNotional(type) ? " without --symbol" : ""), e);
+            throw new IllegalArgumentException(
+                "VALUE " + value.toPlainString() + ": expected a whole number for " + type, e);
         }
+    }
+
+    private static Asset money(final GavelClient client, final String symbol, final String asset)
+    {
+        if (symbol != null)
+        {
+            return client.instrument(symbol).quote();
+        }
+        final List<Asset> assets = VenueOptions.join(client.assets());
+        return assets.stream().filter(each -> each.symbol().equals(asset)).findAny().orElseThrow(
+            () -> new IllegalArgumentException(Spelling.noAsset(asset, assets.stream().map(Asset::symbol))));
     }
 
     /** Whether it bounds money. */
     public static boolean isNotional(final LimitType type)
     {
-        return LimitKind.of(type).unit() == LimitKind.Unit.MONEY;
+        return LimitKind.of(type).isInMoney();
+    }
+
+    /** Whether it is a notional that an older behaviour has accepted in minor units of whatever asset. */
+    public static boolean isBare(final RiskLimit limit)
+    {
+        return isNotional(limit.type()) && limit.symbol() == null && limit.asset() == null;
     }
 
     /** The bound as people read it. */
     public static String valueOf(final RiskLimit limit, final GavelClient client)
     {
-        return isNotional(limit.type()) && limit.symbol() != null ?
-            client.instrument(limit.symbol()).quote().toDecimal(limit.value()).toPlainString() :
-            Long.toString(limit.value());
+        return !isNotional(limit.type()) || isBare(limit) ? Long.toString(limit.value()) :
+            money(client, limit.symbol(), limit.asset()).toDecimal(limit.value()).toPlainString();
     }
 
-    /** The bound for a list, where a notional needs its unit. One for each instrument has no single asset. */
+    /** The bound for a list, where a notional needs its unit. */
     public static String shown(final RiskLimit limit, final GavelClient client)
     {
-        return valueOf(limit, client) + (!isNotional(limit.type()) ? "" :
-            limit.symbol() == null ? " minor units" : " " + client.instrument(limit.symbol()).quote().symbol());
+        if (isBare(limit))
+        {
+            return quotes(client).text(limit.type(), limit.value()) + " (no currency was named)";
+        }
+        return valueOf(limit, client) +
+            (isNotional(limit.type()) ? " " + money(client, limit.symbol(), limit.asset()).symbol() : "");
     }
 
     /** Adds a limit's fields to a document. */
     public static ObjectNode document(final ObjectNode document, final RiskLimit limit, final GavelClient client)
     {
         return document.put("limitType", EnumNames.of(limit.type())).put("symbol", limit.symbol())
-            .put("value", limit.value() == RiskLimit.NONE ? null : valueOf(limit, client)).put("burst", limit.burst());
+            .put("value", limit.value() == RiskLimit.NONE ? null : valueOf(limit, client)).put("burst", limit.burst())
+            .put("asset", limit.asset());
     }
 }

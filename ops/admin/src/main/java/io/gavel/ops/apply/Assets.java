@@ -201,6 +201,12 @@ final class Assets implements Part
         }
     }
 
+    /** One that the venue has. */
+    Asset get(final String symbol)
+    {
+        return assets.get(symbol);
+    }
+
     boolean has(final String symbol)
     {
         return assets.containsKey(symbol);

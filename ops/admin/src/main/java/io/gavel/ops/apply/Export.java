@@ -48,7 +48,7 @@ final class Export
         return hasCustomers;
     }
 
-    void put(final String key, final String value)
+    void put(final String key, final Object value)
     {
         values.put(key, value);
     }

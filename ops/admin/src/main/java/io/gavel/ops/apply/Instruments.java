@@ -15,6 +15,7 @@ import io.gavel.schema.TradingPhase;
 import io.gavel.symbols.AssetUses;
 import io.gavel.symbols.Pair;
 import io.gavel.venue.Asset;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
@@ -125,8 +126,17 @@ final class Instruments implements Part
         {
             renew(plan, entry, listing, now);
         }
-        planTerms(plan, entry, listing, now != null ? now :
-            new TradingState(listing, 0, 0, TradingPhase.NULL_VAL, 0, false, 0, 0, 0, 0, 0));
+        planTerms(plan, entry, listing, now != null ? now : blank(listing));
+        if (now != null)
+        {
+            final Collar kept = new Collar(null, now.staticBandBps(), now.dynamicBandBps(), now.pause());
+            planCollar(plan, entry, symbol, kept, collar(entry, listing, now, kept));
+        }
+    }
+
+    private static TradingState blank(final Listing listing)
+    {
+        return new TradingState(listing, 0, 0, TradingPhase.NULL_VAL, 0, false, 0, 0, 0, 0, 0);
     }
 
     private Listing listing(final Plan plan, final Entry entry, final String symbol, final boolean isListed)
@@ -233,9 +243,7 @@ final class Instruments implements Part
         renewed.add(symbol);
         if (now == null)
         {
-            plan.add(Stage.LISTINGS, entry, "list " + symbol + ": " + units(listing), operator ->
-                operator.addInstrument(
-                    symbol, listing.base().symbol(), listing.quote().symbol(), listing.tick(), listing.lot()));
+            list(plan, entry, listing);
         }
         else
         {
@@ -243,6 +251,19 @@ final class Instruments implements Part
                 units(listing) + ", which cancels its open orders",
                 operator -> operator.instruments().setTickAndLot(symbol, listing.tick(), listing.lot()));
         }
+    }
+
+    // With its collar, so that no trade comes between the two.
+    private static void list(final Plan plan, final Entry entry, final Listing listing)
+    {
+        final String symbol = listing.symbol();
+        final Collar collar = collar(entry, listing, blank(listing), plan.isSandbox ? Collar.NONE : Collar.DEFAULT);
+        final Collar first = plan.has(Feature.LISTED_COLLARS) ? collar : Collar.NONE;
+        final String bands = first.equals(Collar.NONE) ? "" : ", " + text(first);
+        plan.add(Stage.LISTINGS, entry, "list " + symbol + ": " + units(listing) + bands, operator ->
+            operator.addInstrument(
+                symbol, listing.base().symbol(), listing.quote().symbol(), listing.tick(), listing.lot(), first));
+        planCollar(plan, entry, symbol, first, collar);
     }
 
     private static String units(final Listing listing)
@@ -261,6 +282,11 @@ final class Instruments implements Part
             plan.add(Stage.TERMS, entry, "put " + symbol + " into group " + group + " and fee class " + feeClass,
                 operator -> operator.instruments().setInstrument(symbol, group, feeClass));
         }
+    }
+
+    /** The entry's collar, in which what it leaves out is as in another. */
+    private static Collar collar(final Entry entry, final Listing listing, final TradingState now, final Collar other)
+    {
         // Each auction moves the reference price, so the file only gives the first one.
         final BigDecimal given = positive(entry, "referencePrice", null);
         final BigDecimal reference = now.referencePriceTicks() == 0 ? given : null;
@@ -268,18 +294,29 @@ final class Instruments implements Part
         {
             throw entry.expected("referencePrice", "at most " + listing.price(Limits.PRICE_TICKS_MAX).toPlainString());
         }
-        final Collar collar = new Collar(reference, entry.whole("staticBand", 0, BAND_MAX, now.staticBandBps()),
-            entry.whole("dynamicBand", 0, BAND_MAX, now.dynamicBandBps()),
-            entry.parse("pause", new DurationConverter()::convert, "a duration such as 2m", now.pause()));
-        if (!collar.equals(new Collar(null, now.staticBandBps(), now.dynamicBandBps(), now.pause())))
+        final int dynamicBps = entry.whole("dynamicBand", 0, BAND_MAX, other.dynamicBandBps());
+        final Duration pause = dynamicBps == other.dynamicBandBps() ? other.pause() :
+            MarketChanges.pauseOf(dynamicBps, other.pause());
+        return new Collar(reference, entry.whole("staticBand", 0, BAND_MAX, other.staticBandBps()), dynamicBps,
+            entry.parse("pause", new DurationConverter()::convert, "a duration such as 2m", pause));
+    }
+
+    private static void planCollar(
+        final Plan plan, final Entry entry, final String symbol, final Collar before, final Collar collar)
+    {
+        if (!collar.equals(before))
         {
-            plan.add(Stage.TERMS, entry, "set the collars of " + symbol + ": static " +
-                MarketChanges.band(collar.staticBandBps()) + ", dynamic " +
-                MarketChanges.band(collar.dynamicBandBps()) +
-                (collar.pause().isZero() ? "" : ", pause " + text(collar.pause())) +
-                (reference == null ? "" : ", reference " + reference.toPlainString()),
+            plan.add(Stage.TERMS, entry, "set the collars of " + symbol + ": " + text(collar),
                 operator -> operator.instruments().setCollar(symbol, collar));
         }
+    }
+
+    private static String text(final Collar collar)
+    {
+        return "static " + MarketChanges.band(collar.staticBandBps()) + ", dynamic " +
+            MarketChanges.band(collar.dynamicBandBps()) +
+            (collar.pause().isZero() ? "" : ", pause " + text(collar.pause())) +
+            (collar.referencePrice() == null ? "" : ", reference " + collar.referencePrice().toPlainString());
     }
 
     private static String text(final Duration pause)

@@ -21,6 +21,7 @@ public final class MarketFile
     static final String DAY_ROLL = "dayRoll";
     static final String FEE_ACCOUNT = "feeAccount";
     static final String TIER_ASSET = "tierAsset";
+    static final String ONE_PERSON = "onePerson";
 
     private static final int ENTRIES_MAX = 1_000_000;
 
@@ -42,8 +43,8 @@ public final class MarketFile
     public static MarketFile of(final YamlValue yaml, final Path file) throws IOException
     {
         final MarketFile market = new MarketFile(yaml.mapping(Stream.concat(
-            Stream.of(Section.values()).map(section -> section.key), Stream.of(DAY_ROLL, FEE_ACCOUNT, TIER_ASSET))
-            .toList()));
+            Stream.of(Section.values()).map(section -> section.key),
+            Stream.of(DAY_ROLL, FEE_ACCOUNT, TIER_ASSET, ONE_PERSON)).toList()));
         for (final Section section : Section.values())
         {
             for (final YamlValue item : yaml.items(section.key))

@@ -6,8 +6,11 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.Participant;
 import io.gavel.client.ParticipantTerms;
+import io.gavel.client.StaffLogon;
 import io.gavel.engine.Limits;
 import io.gavel.engine.capacity.Reserve;
+import io.gavel.engine.participant.StaffLogons;
+import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.action.TermsChanges;
 import io.gavel.ops.apply.Step.Id;
 import io.gavel.ops.apply.Step.Stage;
@@ -156,6 +159,16 @@ final class People implements Part
     boolean is(final String name, final Role role)
     {
         return find(name) != null && role(name) == role;
+    }
+
+    /** How many operators will have logons of their own once the plan has run. */
+    long personalOperators(final List<StaffLogon> logons)
+    {
+        ask(logons.stream().map(StaffLogon::name).toList());
+        final Set<String> shared = new HashSet<>(Set.of(StaffLogons.COURIER));
+        logons.stream().filter(each -> !ProposalChanges.isPersonal(each)).forEach(each -> shared.add(each.name()));
+        return people.entrySet().stream().filter(each -> !shared.contains(each.getKey()))
+            .filter(each -> each.getValue().role == Role.OPERATOR && !each.getValue().isDisabled).count();
     }
 
     @Override

@@ -38,6 +38,8 @@ public final class Plan
     // Participants who get their first LEI or required term.
     long newTerms;
     long newLimits;
+    /** A sandbox has no real money. So it gets no band, limit or control that its file does not ask for. */
+    boolean isSandbox;
 
     private final MarketFile file;
     private final Passwords passwords;
@@ -75,12 +77,14 @@ public final class Plan
         return new Plan(file, new Passwords(secrets), fixDirectory).compareWith(client);
     }
 
-    /** The same where every new participant and FIX session gets one password, and no file is written for it. */
+    /** The same for a sandbox. Every new participant and FIX session gets one password, which no file keeps. */
     public static Plan withPassword(
         final MarketFile file, final GavelClient client, final String password, final Path fixDirectory)
         throws InterruptedException
     {
-        return new Plan(file, new Passwords(password), fixDirectory).compareWith(client);
+        final Plan plan = new Plan(file, new Passwords(password), fixDirectory);
+        plan.isSandbox = true;
+        return plan.compareWith(client);
     }
 
     private Plan compareWith(final GavelClient client) throws InterruptedException
@@ -95,7 +99,12 @@ public final class Plan
 
     boolean hasReserve()
     {
-        return behaviour >= Feature.EXIT_RESERVE.behaviour();
+        return has(Feature.EXIT_RESERVE);
+    }
+
+    boolean has(final Feature feature)
+    {
+        return behaviour >= feature.behaviour();
     }
 
     MarketFile file()

@@ -24,9 +24,11 @@ import io.gavel.venue.SchemaVersion;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,6 +51,11 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
             return type + (scope == Scope.ACCOUNT ? " of account " : " of participant ") + name +
                 (symbol == null ? "" : " for " + symbol);
         }
+
+        String title(final LimitType type, final String symbol, final String asset)
+        {
+            return title(type, symbol) + (asset == null ? "" : " in " + asset);
+        }
     }
 
     /** The limits that may not do what the file's author thinks. */
@@ -57,34 +64,37 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
         // Of all instruments.
         private final LimitUnits units;
         private final List<String> mayBlock = new ArrayList<>();
-        private final List<String> bare = new ArrayList<>();
         private final List<String> idle = new ArrayList<>();
-        private final List<String> inOtherAssets = new ArrayList<>();
+        // The assets of each owner's notionals for each instrument, by their title without an asset.
+        private final Map<String, Set<String>> currencies = new LinkedHashMap<>();
 
         Warnings(final LimitUnits units)
         {
             this.units = units;
         }
 
-        /** For a notional that is set for each instrument. The asset is null where the file names none. */
-        void onNotional(final String title, final String amounts, final String asset)
+        /** Follows a notional for each instrument as the plan will leave it. The asset is null for all. */
+        void onNotional(final String title, final String asset, final boolean isSet)
         {
-            if (asset == null)
+            final Set<String> assets = currencies.computeIfAbsent(title, first -> new HashSet<>());
+            if (isSet)
             {
-                bare.add(title + " is " + amounts);
+                assets.add(asset);
             }
-            else if (!units.quotes().stream().allMatch(quote -> quote.symbol().equals(asset)))
+            else
             {
-                inOtherAssets.add(title + " is " + amounts);
+                assets.removeIf(each -> asset == null || asset.equals(each));
             }
         }
 
         void addTo(final Plan plan)
         {
             plan.note("who is above one shard's share is blocked on all, so check 'limit use' afterwards", mayBlock);
-            plan.note("a bare number without a symbol counts in minor units, so add its asset, as in 50000 USD", bare);
             plan.note("no instrument is priced in the asset of these, so they limit nothing yet", idle);
-            plan.note("without a symbol, a notional is as many minor units of every quote asset", inOtherAssets);
+            plan.note("orders in a currency for which a limit has no amount are refused", currencies.entrySet().stream()
+                .filter(each -> !each.getValue().isEmpty())
+                .flatMap(each -> units.without(each.getValue()).stream().map(asset -> each.getKey() + " in " + asset))
+                .toList());
         }
     }
 
@@ -93,11 +103,11 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
     {
         final Map<Entry, Owner> owners = new LinkedHashMap<>();
         plan.checkEach(Section.LIMITS, entry -> owners.put(entry, owner(entry)));
+        final Warnings warnings = new Warnings(LimitUnits.of(instruments.listings()));
         final Map<String, RiskLimit> limits =
-            ask(owners.values().stream().filter(owner -> !owner.id.isNew()).distinct().toList());
+            ask(owners.values().stream().filter(owner -> !owner.id.isNew()).distinct().toList(), warnings);
         final Map<Owner, Map<String, BigDecimal>> worths = owners.isEmpty() ? Map.of() : askWorths(owners.values());
         final Map<Owner, Entry> lastWorths = new LinkedHashMap<>();
-        final Warnings warnings = new Warnings(LimitUnits.of(instruments.listings()));
         for (final Map.Entry<Entry, Owner> each : owners.entrySet())
         {
             plan.check(each.getKey(), entry ->
@@ -202,7 +212,7 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
     }
 
     /** The limits of these owners by their titles, without those of delisted instruments. */
-    private Map<String, RiskLimit> ask(final List<Owner> owners) throws InterruptedException
+    private Map<String, RiskLimit> ask(final List<Owner> owners, final Warnings warnings) throws InterruptedException
     {
         final List<List<RiskLimit>> answers =
             Part.askEach(owners, owner -> client.limits(owner.scope, owner.id.known()));
@@ -213,7 +223,11 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
             {
                 if (limit.symbol() == null || instruments.listing(limit.symbol()) != null)
                 {
-                    limits.put(owners.get(i).title(limit.type(), limit.symbol()), limit);
+                    limits.put(owners.get(i).title(limit.type(), limit.symbol(), limit.asset()), limit);
+                }
+                if (limit.asset() != null)
+                {
+                    warnings.onNotional(owners.get(i).title(limit.type(), null), limit.asset(), true);
                 }
             }
         }
@@ -239,16 +253,17 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
         {
             throw entry.mistake("symbol", symbol + " is not listed: add it to instruments, or remove this limit");
         }
+        if (symbol == null && RiskChanges.isNotional(type))
+        {
+            planNotional(plan, entry, owner, given, limits, warnings);
+            return;
+        }
         final String title = owner.title(type, symbol);
         plan.once(entry, "limit " + title);
         final RiskLimit now = limits.get(title);
         final Listing listing = symbol == null ? null : instruments.listing(symbol);
         final long value = value(entry, type, given, listing);
         final LimitUnits units = listing == null ? warnings.units : LimitUnits.of(Stream.of(listing));
-        if (RiskChanges.isNotional(type) && listing == null && value > 0)
-        {
-            warnings.onNotional(title, units.text(type, value), given.asset());
-        }
         if (type == LimitType.CL_ORD_ID_WINDOW && (owner.scope != Scope.PARTICIPANT || symbol != null || value == 0))
         {
             throw entry.mistake("type", type + " is for a participant, without a symbol, and of 1 id or more");
@@ -272,6 +287,54 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
             plan.newLimits += now == null ? 1 : 0;
             plan.add(Stage.LIMITS, entry, sentence, operator ->
                 operator.risk().setLimit(new RiskLimit(owner.scope, owner.id.get(), type, symbol, value, burst)));
+        }
+    }
+
+    /** A notional for each instrument of one asset. Without an asset, it can only be taken away, in all. */
+    private void planNotional(final Plan plan, final Entry entry, final Owner owner, final LimitValue given,
+        final Map<String, RiskLimit> limits, final Warnings warnings)
+    {
+        final LimitType type = (LimitType)type(entry);
+        final String asset = given.asset();
+        final String ofAll = owner.title(type, null);
+        if (asset == null && given.number() != null)
+        {
+            throw entry.expected("value", "an amount with its currency, such as 50000 USD");
+        }
+        if (entry.text("burst") != null)
+        {
+            throw entry.mistake("burst", "only ORDER_RATE has a burst");
+        }
+        final long value = value(entry, type, given, null);
+        final String title = owner.title(type, null, asset);
+        plan.once(entry, "limit " + title);
+        final RiskLimit now = limits.get(title);
+        final boolean isSet = value != RiskLimit.NONE;
+        final boolean hasOthers = asset == null && !warnings.currencies.getOrDefault(ofAll, Set.of()).isEmpty();
+        final boolean isContradicted = asset != null ? plan.mentions("limit " + ofAll) :
+            hasOthers && warnings.currencies.get(ofAll).stream()
+            .anyMatch(each -> plan.mentions("limit " + owner.title(type, null, each)));
+        if (isContradicted)
+        {
+            throw entry.mistake(null, "the file takes " + ofAll + " away in all currencies, and also names one");
+        }
+        warnings.onNotional(ofAll, asset, isSet);
+        if (hasOthers || value != (now == null ? RiskLimit.NONE : now.value()))
+        {
+            if (asset != null)
+            {
+                plan.require(RiskChanges.CURRENCIES_VERSION, entry, "a notional for each instrument");
+            }
+            final String sentence = !isSet ? "take " + title + " away" : "set " + ofAll + " to " +
+                new LimitUnits(List.of(assets.named(entry, "asset", asset))).text(type, value);
+            plan.newLimits += isSet && now == null ? 1 : 0;
+            plan.add(Stage.LIMITS, entry, sentence, operator ->
+                operator.risk().setLimit(RiskLimit.of(owner.scope, owner.id.get(), type, value).in(asset)));
+        }
+        if (isSet)
+        {
+            // The venue drops one that names no asset, so it does not stay.
+            limits.remove(ofAll);
         }
     }
 
@@ -301,7 +364,7 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
         return isMoney ? money.toMinor(value, "value") : value.longValueExact();
     }
 
-    /** The asset in which a notional is written; null where it is written in minor units. */
+    /** The asset in which a notional is written; null where it is taken away in all. */
     private Asset moneyOf(final Entry entry, final LimitValue given, final Listing listing)
     {
         if (listing == null)
@@ -327,23 +390,33 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
         });
         Pages.all(client.directory()::accountsWithLimits).map(AccountSummary::accountId)
             .forEach(id -> owners.add(new Owner(Scope.ACCOUNT, accounts.name(id), Id.of(id))));
-        final List<Asset> quotes = LimitUnits.of(instruments.listings()).quotes();
-        for (final RiskLimit limit : new TreeMap<>(ask(owners)).values())
+        final LimitUnits units = LimitUnits.of(instruments.listings());
+        for (final RiskLimit limit : new TreeMap<>(ask(owners, new Warnings(units))).values())
         {
-            final boolean isOfAccount = limit.scope() == Scope.ACCOUNT;
-            // With several quote assets, only minor units say what such a limit is.
-            final boolean namesAsset =
-                RiskChanges.isNotional(limit.type()) && limit.symbol() == null && quotes.size() == 1;
-            final BigDecimal value = namesAsset ?
-                quotes.get(0).toDecimal(limit.value()) : new BigDecimal(RiskChanges.valueOf(limit, client));
-            final String asset = namesAsset ? quotes.get(0).symbol() : null;
-            export.add(Section.LIMITS, limit.type(), isOfAccount ? null : people.name((int)limit.ownerId()),
-                isOfAccount ? accounts.name(limit.ownerId()) : null, limit.symbol(),
-                value, limit.burst() == 0 ? null : limit.burst(), asset);
+            if (RiskChanges.isBare(limit) && !units.quotes().isEmpty())
+            {
+                units.quotes().forEach(quote -> export(export, limit, quote.toDecimal(limit.value()), quote.symbol()));
+            }
+            else if (limit.asset() != null)
+            {
+                export(export, limit, assets.get(limit.asset()).toDecimal(limit.value()), limit.asset());
+            }
+            else
+            {
+                export(export, limit, new BigDecimal(RiskChanges.valueOf(limit, client)), null);
+            }
         }
         allWorths().forEach(limit -> export.add(Section.LIMITS, limit.type(),
             limit.scope() == Scope.ACCOUNT ? null : people.name((int)limit.ownerId()),
             limit.scope() == Scope.ACCOUNT ? accounts.name(limit.ownerId()) : null,
             null, limit.amount(), null, limit.asset()));
+    }
+
+    private void export(final Export export, final RiskLimit limit, final BigDecimal value, final String asset)
+    {
+        final boolean isOfAccount = limit.scope() == Scope.ACCOUNT;
+        export.add(Section.LIMITS, limit.type(), isOfAccount ? null : people.name((int)limit.ownerId()),
+            isOfAccount ? accounts.name(limit.ownerId()) : null, limit.symbol(),
+            value, limit.burst() == 0 ? null : limit.burst(), asset);
     }
 }

@@ -32,7 +32,9 @@ final class Step
         LIMITS("limits"),
         STATUSES("statuses of accounts"),
         DELISTINGS("delistings"),
-        FIX_SESSIONS("FIX sessions");
+        FIX_SESSIONS("FIX sessions"),
+        // After it, most changes would need a second person.
+        CONTROL("funding terms that begin two-person control");
 
         final String noun;
 

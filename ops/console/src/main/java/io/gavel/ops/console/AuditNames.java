@@ -161,6 +161,10 @@ final class AuditNames
         {
             shown.remove("makerRebateRate");
         }
+        if (event.has("limitType") && 0 == event.path("assetId").asInt(0))
+        {
+            shown.remove("assetId");
+        }
         if (event.has("paymentId"))
         {
             shown.retain("paymentId", "accountId", "amountMinor", "assetId", "kind", "status", "reference", "address",
@@ -268,7 +272,9 @@ final class AuditNames
         }
         // A delisting tells the tick and the lot of the successor.
         final int instrumentId = event.path(event.has("successorId") ? "successorId" : "instrumentId").asInt(0);
-        final Optional<LongFunction<BigDecimal>> unit = event.has("assetId") && key.endsWith("Minor") ?
+        final boolean isOfAsset =
+            key.endsWith("Minor") ? event.has("assetId") : "value".equals(key) && event.path("assetId").asInt(0) > 0;
+        final Optional<LongFunction<BigDecimal>> unit = isOfAsset ?
             asset(event.path("assetId").asLong(0)).map(asset -> asset::toDecimal) :
             listing(instrumentId).map(listing -> unit(listing, event, key));
         return unit.map(each -> each.apply(value).toPlainString()).orElse(null);

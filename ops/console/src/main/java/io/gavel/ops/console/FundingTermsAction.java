@@ -8,6 +8,7 @@ import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.FundingTermsChanges;
 import io.gavel.ops.action.FundingTexts;
+import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.cli.Participants;
 import io.gavel.schema.Role;
 
@@ -27,9 +28,10 @@ final class FundingTermsAction
         Field.text("minimum", "Smallest withdrawal", "as it is; at first 0"),
         Field.text("fee", "Fee of a withdrawal", "as it is; at first 0"),
         Field.text("day-limit", "A trader's daily limit", "as it is; at first none"),
-        Field.text("approval-above", "Approval above, in a day", "as it is; at first none"),
+        Field.text("approval-above", "Approval above, in a day", "as it is; at first an amount, or none"),
         Field.text("destination-wait", "New destinations wait", "as it is; at first 24h"),
-        Field.text("custodian-day-limit", "The custodian's daily limit", "as it is; at first none")),
+        Field.text("custodian-day-limit", "The custodian's daily limit", "as it is; at first an amount, or none"),
+        Field.text("one-person", "New custodian without two-person control", "empty, or yes")),
         FundingTermsAction::plan);
 
     private FundingTermsAction()
@@ -54,6 +56,9 @@ final class FundingTermsAction
             "the venue has no asset " + asset);
         final Optional<FundingTerms> known = FundingTermsChanges.funded(call.client(), asset).map(FundedAsset::terms);
         ApiException.check(known.isPresent() || call.has("custodian"), asset + " has no terms yet: name its custodian");
+        final Optional<String> missing =
+            FundingTermsChanges.missingLimits(asset, "approval-above", "custodian-day-limit", call::has);
+        ApiException.check(known.isPresent() || missing.isEmpty(), missing.orElse(""));
         final FundingTerms now = known.orElse(FundingTexts.defaults(asset));
         final FundingTerms next = new FundingTerms(asset, call.has("custodian") ? custodianId(call) : now.custodianId(),
             amount(call, "minimum", now.minimum()), amount(call, "fee", now.fee()),
@@ -62,10 +67,24 @@ final class FundingTermsAction
                 "destination-wait", call.optional("destination-wait"), now.destinationWait()),
             limit(call, "custodian-day-limit", now.custodianDayLimit()));
         final Map<Integer, String> names = Participants.names(call.client());
-        final Change change = FundingTermsChanges.set(known.orElse(null), next, names);
+        final boolean beginsControl = !isOnePerson(call) &&
+            FundingTermsChanges.beginsControl(call.client(), known.orElse(null), next.custodianId());
+        if (beginsControl)
+        {
+            ProposalChanges.requirePeople(call.client(), "write yes into the form's last field");
+        }
+        final Change change = FundingTermsChanges.set(known.orElse(null), next, names, beginsControl);
         return call.plan(change, "terms of " + asset, outcome -> outcome, "Until now: " +
             known.map(terms -> FundingTexts.of(terms, names.getOrDefault(terms.custodianId(), NONE))).orElse(NONE) +
             ".");
+    }
+
+    private static boolean isOnePerson(final Call call)
+    {
+        final boolean isGiven = call.has("one-person");
+        ApiException.check(!isGiven || "yes".equalsIgnoreCase(call.text("one-person")),
+            "one-person: expected yes, or nothing");
+        return isGiven;
     }
 
     private static int custodianId(final Call call)

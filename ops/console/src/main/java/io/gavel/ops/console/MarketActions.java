@@ -7,6 +7,7 @@ import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.action.MarketChanges;
+import io.gavel.ops.action.MarketChanges.CollarParts;
 import io.gavel.ops.console.Action.Plan;
 import io.gavel.schema.Role;
 import io.gavel.schema.TradingPhase;
@@ -47,9 +48,9 @@ final class MarketActions
                 EnumSet.range(TradingPhase.CLOSED, TradingPhase.POST_CLOSE).toArray())), MarketActions::phase),
             new Action("collar", "Set the collars", Role.OPERATOR, List.of(
                 Field.text("reference", "Reference price", "empty to keep it"),
-                Field.text("static", "Static band in basis points, 0 for none", "1000"),
-                Field.text("dynamic", "Dynamic band in basis points, 0 for none", "300"),
-                Field.text("pause", "Seconds of a volatility auction", "120")), MarketActions::collar),
+                Field.text("static", "Static band in basis points, 0 for none", "empty to keep it"),
+                Field.text("dynamic", "Dynamic band in basis points, 0 for none", "empty to keep it"),
+                Field.text("pause", "Seconds of a volatility auction", "empty to keep them")), MarketActions::collar),
             new Action("add-asset", "Add an asset", Role.OPERATOR, List.of(Field.text("symbol", "Symbol", "EUR"),
                 Field.text("decimals", "Decimals", "4"), isin, otherId), MarketActions::addAsset),
             new Action("outside-id", "Set the outside id", Role.OPERATOR, List.of(isin, otherId),
@@ -66,7 +67,7 @@ final class MarketActions
                 call -> call.plan(MarketChanges.closeDay(), "end the day", outcome -> outcome)),
             new Action("day-roll", "Set the roll", Role.OPERATOR, List.of(
                 Field.text("time", "Time at which the day ends", "17:00, or off"),
-                Field.text("zone", "Time zone", "UTC")), MarketActions::roll));
+                Field.text("zone", "Time zone", "as it is; at first UTC")), MarketActions::roll));
     }
 
     /** Of the call's symbol, asked anew. */
@@ -141,16 +142,22 @@ final class MarketActions
     private static Plan collar(final Call call)
     {
         final TradingState before = state(call);
-        final Collar collar = new Collar(call.has("reference") ? call.decimal("reference") : null,
-            (int)call.number("static", 0, BAND_BPS_MAX), (int)call.number("dynamic", 0, BAND_BPS_MAX),
-            Duration.ofSeconds(call.number("pause", 0, SECONDS_MAX)));
-        return call.plan(MarketChanges.collar(before.instrument().symbol(), collar), null, outcome ->
+        final CollarParts parts = new CollarParts(call.has("reference") ? call.decimal("reference") : null,
+            bandBps(call, "static"), bandBps(call, "dynamic"),
+            call.has("pause") ? Duration.ofSeconds(call.number("pause", 0, SECONDS_MAX)) : null);
+        final Collar collar = parts.over(before);
+        return call.plan(MarketChanges.collar(before.instrument().symbol(), parts), null, outcome ->
         {
             final TradingState after = state(call);
             return Call.verified(after.staticBandBps() == collar.staticBandBps() &&
                 after.dynamicBandBps() == collar.dynamicBandBps(), outcome);
         }, "Until now: static band " + MarketChanges.band(before.staticBandBps()) + ", dynamic band " +
             MarketChanges.band(before.dynamicBandBps()) + ".");
+    }
+
+    private static Integer bandBps(final Call call, final String name)
+    {
+        return call.has(name) ? Integer.valueOf((int)call.number(name, 0, BAND_BPS_MAX)) : null;
     }
 
     private static Plan addAsset(final Call call)
@@ -210,8 +217,9 @@ final class MarketActions
 
     private static Plan roll(final Call call)
     {
-        final DayRoll roll = "off".equals(call.text("time")) ? null :
-            MarketChanges.parseRoll(call.text("time"), call.has("zone") ? call.text("zone") : "UTC");
+        final String zone = call.has("zone") ? call.text("zone") :
+            Call.await(call.client().dayRoll()).map(now -> now.zone().getId()).orElse("UTC");
+        final DayRoll roll = "off".equals(call.text("time")) ? null : MarketChanges.parseRoll(call.text("time"), zone);
         return call.plan(MarketChanges.roll(roll), null,
             outcome -> Call.verified(Call.await(call.client().dayRoll()).equals(Optional.ofNullable(roll)), outcome));
     }

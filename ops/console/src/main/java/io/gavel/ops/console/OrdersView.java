@@ -151,8 +151,7 @@ final class OrdersView implements View
     {
         final long matchId = call.number("trade", 1, Long.MAX_VALUE);
         final List<OrderLife> sides = sides(call, matchId);
-        final String symbol = call.client().isSharded() ? sides.get(0).first().symbol() : null;
-        return call.plan(MarketChanges.bust(matchId, symbol), "bust " + matchId,
+        return call.plan(MarketChanges.bust(matchId, sides.get(0).first().symbol()), "bust " + matchId,
             outcome -> verified(call, matchId, ExecType.TRADE_CANCEL, outcome), reach(sides, matchId));
     }
 

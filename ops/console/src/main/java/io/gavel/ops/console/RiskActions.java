@@ -83,7 +83,8 @@ final class RiskActions
                 List.of(Field.choice("status", "Status", (Object[])AccountStatus.values())), RiskActions::status),
             new Action("limit", "Set a limit", Role.RISK_OFFICER, List.of(Field.choice("type", "Limit",
                 EnumSet.range(LimitType.MAX_ORDER_LOTS, LimitType.MAX_OPEN_ORDERS).toArray()),
-                Field.text("symbol", "Instrument", "empty for each; a notional needs one"),
+                Field.text("symbol", "Instrument", "empty for each"),
+                Field.text("asset", "Currency", "of a notional for each instrument, such as USD"),
                 Field.text("value", "Lots, orders or money", "empty to clear the limit")), RiskActions::limit),
             new Action("worth-limit", "Set a worth limit", Role.RISK_OFFICER, List.of(
                 Field.choice("type", "Limit", (Object[])WorthType.values()),
@@ -147,14 +148,14 @@ final class RiskActions
         final Participant owner = participant(call);
         final LimitType type = call.choice("type", LimitType.class);
         final BigDecimal value = call.has("value") ? call.decimal("value") : null;
-        // The form takes money, which only an instrument has a unit for.
-        final boolean isMoney = value != null && RiskChanges.isNotional(type);
-        final String symbol = isMoney || call.has("symbol") ? call.text("symbol") : null;
-        final Change change = RiskChanges.limit(Party.of(owner), type, symbol, value, 0);
-        final long counted = RiskChanges.counted(call.client(), type, symbol, value);
+        final String symbol = call.has("symbol") ? call.text("symbol") : null;
+        final String asset = call.has("asset") ? call.text("asset") : null;
+        final Change change = RiskChanges.limit(Party.of(owner), type, symbol, asset, value, 0);
+        final long counted = RiskChanges.counted(call.client(), type, symbol, asset, value);
         return call.plan(change, null, outcome -> Call.verified(
             counted == Call.await(call.client().limits(Scope.PARTICIPANT, owner.participantId())).stream()
                 .filter(each -> each.type() == type && Objects.equals(each.symbol(), symbol))
+                .filter(each -> asset == null || asset.equals(each.asset()))
                 .mapToLong(RiskLimit::value).findAny().orElse(RiskLimit.NONE), outcome));
     }
 

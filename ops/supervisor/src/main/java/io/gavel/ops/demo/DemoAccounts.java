@@ -71,7 +71,7 @@ final class DemoAccounts
                 ", shard: " + shardId);
         }
         line("instruments:");
-        market.listings().forEach(each -> line("  - {symbol: %s, quote: %s, tick: %s, lot: %s}",
+        market.listings().forEach(each -> line("  - {symbol: %s, quote: %s, tick: %s, lot: %s, dynamicBand: 0}",
             each.symbol(), DemoMarket.CURRENCY, each.tick(), each.lot()));
         final List<String> names = new ArrayList<>(simulated);
         names.addAll(List.of(PERSON, "house"));
@@ -106,7 +106,7 @@ final class DemoAccounts
     {
         line("participants:\n  - {name: %s, role: CUSTODIAN}", DemoBank.NAME);
         line("funding:\n  - {asset: %s, custodian: %s, minimum: 10, fee: 1, approvalAbove: 100000, " +
-            "destinationWait: 0s}", DemoMarket.CURRENCY, DemoBank.NAME);
+            "custodianDayLimit: none, destinationWait: 0s}\nonePerson: true", DemoMarket.CURRENCY, DemoBank.NAME);
         apply(DemoBank.NAME + ".yaml");
         return logon(venue, DemoBank.NAME, Secrets.fromFile(secrets.resolve(DemoBank.NAME + ".password")));
     }
