@@ -1,7 +1,12 @@
 package io.gavel.cluster;
 
+import io.aeron.Aeron;
+import io.aeron.Subscription;
+import io.aeron.archive.client.AeronArchive;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.engine.Behaviour;
+import io.gavel.venue.ConsumerCalls;
+import io.gavel.venue.EventStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +31,7 @@ class NodeUpgradeTest
     {
         private final TestCluster cluster = TestCluster.stopped(1);
         private final ByteArrayOutputStream told = new ByteArrayOutputStream();
+        private final String aeronDir = cluster.context(0).conclude().aeronDir();
         private final NodeRunner runner;
         private final CompletableFuture<Boolean> run;
 
@@ -67,6 +73,40 @@ class NodeUpgradeTest
             venue.awaitStatus("\"strict\":true");
             assertEquals(0, venue.cluster.statusLong(0, "errors"));
         }
+    }
+
+    @Test
+    void shouldWaitOnlyForAReaderOfAnotherRelease()
+    {
+        try (Upgraded venue = new Upgraded(22, "24h"))
+        {
+            venue.awaitStatus("\"role\":\"LEADER\"");
+            try (Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(venue.aeronDir));
+                AeronArchive current = read(venue, aeron, EventStream.READER_NAME))
+            {
+                await().during(Duration.ofSeconds(1)).atMost(PATIENCE).until(
+                    () -> null == current.pollForErrorResponse() && venue.runner.readiness().obstacle().isEmpty());
+
+                read(venue, aeron, "").close();
+
+                await().atMost(PATIENCE).until(() -> venue.runner.readiness().obstacle().contains("another release"));
+            }
+        }
+    }
+
+    private static AeronArchive read(final Upgraded venue, final Aeron aeron, final String name)
+    {
+        final AeronArchive archive = ConsumerCalls.connect(ConsumerCalls.context(aeron,
+            venue.cluster.members().nodes().getFirst(), "127.0.0.1", TestCluster.FOLLOWER, PATIENCE.toNanos())
+            .clientName(name), () -> true);
+        final long[] events = {Aeron.NULL_VALUE};
+        await().atMost(PATIENCE).until(() -> 0 < archive.listRecordingsForUri(0, 1, "", EventStream.STREAM_ID,
+            (sessionId, correlationId, recordingId, began, ended, start, stop, termId, segment, term, mtu, publisher,
+            streamId, channel, original, source) -> events[0] = recordingId));
+        final Subscription replay = aeron.addSubscription("aeron:udp?endpoint=127.0.0.1:0", 301);
+        await().atMost(PATIENCE).until(() -> null != replay.resolvedEndpoint());
+        archive.startReplay(events[0], 0, Long.MAX_VALUE, "aeron:udp?endpoint=" + replay.resolvedEndpoint(), 301);
+        return archive;
     }
 
     @Test

@@ -217,7 +217,7 @@ class UpCommandTest
         up.destroy();
         assertTrue(up.waitFor(1, TimeUnit.MINUTES));
 
-        final String promoted = ok("promote --yes --closed" + venue);
+        final String promoted = ok("promote --yes" + venue);
         System.out.println(promoted);
         final String reconcile = promoted.replaceFirst("(?s).*until you run ./gavel (shard [^\n]*).*", "$1");
         assertTrue(ok(reconcile + venue).contains("reconciled shards 0, 1"));
