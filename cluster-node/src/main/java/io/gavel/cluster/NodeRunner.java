@@ -10,6 +10,7 @@ import io.gavel.cluster.upgrade.Readiness;
 import io.gavel.format.UncheckedIo;
 import io.gavel.monitoring.MonitorServer;
 import io.gavel.process.Threads;
+import io.gavel.threads.VitalThreads;
 import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
 
@@ -85,8 +86,8 @@ final class NodeRunner implements NodeHost
         try
         {
             begin();
-            watcher.scheduleWithFixedDelay(this::watch, WATCH_MS, WATCH_MS, TimeUnit.MILLISECONDS);
-            watcher.scheduleWithFixedDelay(this::watchUpgrade, 0, UPGRADE_WATCH_MS, TimeUnit.MILLISECONDS);
+            VitalThreads.repeat(watcher, this::watch, WATCH_MS, WATCH_MS, TimeUnit.MILLISECONDS);
+            VitalThreads.repeat(watcher, this::watchUpgrade, 0, UPGRADE_WATCH_MS, TimeUnit.MILLISECONDS);
             while (!isOver)
             {
                 tasks.take().run();

@@ -19,6 +19,7 @@ import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
 import io.gavel.process.Threads;
 import io.gavel.reporter.ledger.Ledger;
+import io.gavel.threads.VitalThreads;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.DriverDirectory;
@@ -189,7 +190,7 @@ public final class Reporter implements Monitored, AutoCloseable
         {
             consumer.watchDisk(this::isDiskLow);
         }
-        filing.scheduleWithFixedDelay(this::file, 0, FILING_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        VitalThreads.repeat(filing, this::file, 0, FILING_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
     /** Only a blank ledger takes a snapshot, and only in place of events that are purged. */
@@ -271,12 +272,6 @@ public final class Reporter implements Monitored, AutoCloseable
             filingTriedNs = System.nanoTime();
             LOGGER.log(filing.isShutdown() ? System.Logger.Level.DEBUG : System.Logger.Level.ERROR,
                 "a day's files are not written yet: " + e.getMessage());
-        }
-        catch (final Error e)
-        {
-            // The executor would only never call again.
-            stopped.complete("a day's files can't be written: " + e);
-            throw e;
         }
     }
 

@@ -2,6 +2,7 @@ package io.gavel.venue;
 
 import io.aeron.CncFileDescriptor;
 import io.gavel.threads.Daemons;
+import io.gavel.threads.VitalThreads;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,7 +39,7 @@ public final class DriverFiles implements AutoCloseable
     {
         this.directory = directory;
         directory.closeToOthers();
-        checks = THREAD.scheduleWithFixedDelay(this::mend, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
+        checks = VitalThreads.repeat(THREAD, this::mend, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
         KEPT.add(this);
     }
 

@@ -12,6 +12,7 @@ import io.gavel.ops.storage.RecordedEvents;
 import io.gavel.ops.venue.Supervisor;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.reporter.Reports;
+import io.gavel.threads.VitalThreads;
 import io.gavel.trading.http.WebServer;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
@@ -203,7 +204,7 @@ public final class Console implements Monitored, AutoCloseable
     private static void every(
         final int firstSeconds, final int seconds, final ScheduledExecutorService threads, final Chore chore)
     {
-        threads.scheduleWithFixedDelay(() ->
+        VitalThreads.repeat(threads, () ->
         {
             try
             {
