@@ -9,12 +9,15 @@ configs:
       gavel.members=node0:9000,node1:9000,node2:9000
       gavel.data.dir=/var/lib/gavel/data
       gavel.durability=sync
+      gavel.processes=gateway=gateway:9101,client-gateway=client-gateway:9102,console=console:9103,backup=backup:9104,reporter=reporter:9106
   # Only the client gateway reaches it, and that limits each client.
   gateway:
     content: &gateway-text |
       gavel.members=node0:9000,node1:9000,node2:9000
       gavel.gateway.http.host=0.0.0.0
       gavel.gateway.http.port=8080
+      gavel.gateway.metrics.host=0.0.0.0
+      gavel.gateway.metrics.port=9101
       gavel.gateway.data.dir=/var/lib/gavel/data
       gavel.gateway.limit.connections=0
       gavel.gateway.limit.requests=0
@@ -166,7 +169,7 @@ services:
       client-gateway serve --data data --host 0.0.0.0 --port 8091 --market-data http://gateway:8080/
       --participant door --password-file /secrets/door/door.password --master-key-file /secrets/master/key
       --reports /reports --plain-networks 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
-      --notifier /notifier.properties
+      --metrics-host 0.0.0.0 --metrics-port 9102 --notifier /notifier.properties
     configs: [venue, notifier.properties]
     labels: {gavel.config.venue: *venue-text, gavel.config.notifier: *notifier-text}
     depends_on:
@@ -184,7 +187,7 @@ services:
       - secret-master:/secrets/master:ro
   console:
     <<: *event-reader
-    command: console --data data --host 0.0.0.0 --port 8070 --tls-self-signed --notifier /notifier.properties
+    command: console --data data --metrics-host 0.0.0.0 --metrics-port 9103 --host 0.0.0.0 --port 8070 --tls-self-signed --notifier /notifier.properties
     configs: [venue, notifier.properties]
     labels: {gavel.config.venue: *venue-text, gavel.config.notifier: *notifier-text}
     ports: ["127.0.0.1:8070:8070"]
@@ -193,12 +196,12 @@ services:
   reporter:
     <<: *event-reader
     hostname: reporter
-    command: reporter --data /reports --space-min 2g
+    command: reporter --data /reports --metrics-host 0.0.0.0 --metrics-port 9106 --space-min 2g
     volumes: ["reports:/reports", "secret-follower:/secrets/follower:ro"]
   backup:
     <<: *gavel
     hostname: backup
-    command: backup --dir data --password-file /secrets/operator/password
+    command: backup --dir data --metrics-host 0.0.0.0 --metrics-port 9104 --password-file /secrets/operator/password
     depends_on: *nodes
     volumes: ["backup:/var/lib/gavel", "secret-operator:/secrets/operator:ro"]
   # Only for a venue with shards: docker compose --profile shards up --wait

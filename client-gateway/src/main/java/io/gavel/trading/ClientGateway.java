@@ -3,6 +3,7 @@ package io.gavel.trading;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.PaymentArchive;
+import io.gavel.format.Disks;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /** A running client gateway: one trading service, and its dialects on one port. */
 public final class ClientGateway implements Monitored, AutoCloseable
@@ -275,7 +277,23 @@ public final class ClientGateway implements Monitored, AutoCloseable
     @Override
     public boolean isReady()
     {
-        return !isDraining && session.isReady();
+        return problems().isEmpty();
+    }
+
+    @Override
+    public List<String> problems()
+    {
+        return Stream.of(Optional.of("it is stopping").filter(_ -> isDraining), Disks.problem(directory),
+            Optional.ofNullable(fix).flatMap(FixAcceptor::problem),
+            Optional.ofNullable(relay).flatMap(SdkRelay::problem), session.problem())
+            .flatMap(Optional::stream).toList();
+    }
+
+    @Override
+    public List<String> warnings()
+    {
+        return Stream.of(server.certificateWarning(), notifier == null ? "" : notifier.warning())
+            .filter(warning -> !warning.isEmpty()).toList();
     }
 
     @Override

@@ -38,6 +38,7 @@ import io.gavel.venue.ShardMap;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -286,6 +287,13 @@ final class VenueSession implements AutoCloseable
     TradingService service()
     {
         return service;
+    }
+
+    /** A clause for an operator, unless it is ready and its records are being written. */
+    Optional<String> problem()
+    {
+        return records.problem().or(() -> Optional.of("the venue does not answer it, or its records are behind")
+            .filter(_ -> !isReady()));
     }
 
     /** Whether the venue answers within a second, and the records have all its events by then. */

@@ -1,6 +1,7 @@
 package io.gavel.cluster;
 
 import io.gavel.cluster.config.NodeOrder;
+import io.gavel.cluster.config.OtherProcesses;
 import io.gavel.cluster.config.Seat;
 import io.gavel.cluster.logon.NodeKeys;
 import io.gavel.cluster.storage.NodeFiles;
@@ -26,19 +27,22 @@ final class NodePages implements Monitored
 {
     private final NodeRunner runner;
     private final NodeKeys keys;
+    private final OtherProcesses processes;
     // Empty while an order is carried out.
     private final AtomicReference<String> ticket = new AtomicReference<>(ArchiveCredentials.nonce());
     private volatile String failure = "";
 
-    NodePages(final NodeRunner runner, final NodeKeys keys)
+    NodePages(final NodeRunner runner, final NodeKeys keys, final OtherProcesses processes)
     {
         this.runner = runner;
+        this.processes = processes;
         this.keys = keys;
     }
 
     Map<String, Function<String, Page>> pages()
     {
-        return Map.of(KnownMembers.PATH, (body) -> members(), NodeOrder.PATH, this::take);
+        return Map.of(KnownMembers.PATH, (body) -> members(), NodeOrder.PATH, this::take,
+            OtherProcesses.PATH, (body) -> Page.json(200, processes.json()));
     }
 
     /** Serves the port of a node that does not run. */

@@ -64,7 +64,7 @@ final class NodeRunner implements NodeHost
         this.context = context;
         this.launcher = launcher;
         this.out = out;
-        pages = new NodePages(this, context.nodeKeys());
+        pages = new NodePages(this, context.nodeKeys(), context.processes());
         seat = Seat.stored(dataDir(), context.members()).orElse(Seat.of(context));
         if (seat.members().hasSameNodes(context.members()))
         {

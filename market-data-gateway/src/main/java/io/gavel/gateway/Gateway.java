@@ -1,6 +1,7 @@
 package io.gavel.gateway;
 
 import io.gavel.events.EventSource;
+import io.gavel.format.Disks;
 import io.gavel.format.SyncedFiles;
 import io.gavel.format.UncheckedIo;
 import io.gavel.format.UnknownFormatException;
@@ -482,7 +483,26 @@ public final class Gateway implements Monitored, AutoCloseable
     @Override
     public boolean isReady()
     {
-        return !isClosed && isLive() && republisher.isLive();
+        return takesClients() && problems().isEmpty();
+    }
+
+    /** Its books are current. Its history and its alerts may be failing. */
+    @Override
+    public boolean takesClients()
+    {
+        return !isClosed && isLive() && republisher.isLive() && runner.problem().isEmpty();
+    }
+
+    @Override
+    public List<String> problems()
+    {
+        return Stream.of(Disks.problem(context.dataDir()), runner.problem(), itch.problem(),
+            Optional.of(counters).filter(_ -> null != driver).flatMap(FeedCounters::problem),
+            Optional.ofNullable(history).flatMap(History::problem),
+            Optional.ofNullable(outsideHistory.history()).flatMap(History::problem),
+            Optional.ofNullable(alerts.desk()).flatMap(AlertDesk::problem),
+            Optional.ofNullable(shared()).flatMap(SharedAlerts::problem))
+            .flatMap(Optional::stream).toList();
     }
 
     @Override

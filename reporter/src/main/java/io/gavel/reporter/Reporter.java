@@ -5,6 +5,7 @@ import io.gavel.events.LostEventsException;
 import io.gavel.events.PurgedEventsException;
 import io.gavel.events.RestorePolicy;
 import io.gavel.format.Directories;
+import io.gavel.format.Disks;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
@@ -33,6 +34,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -284,11 +288,17 @@ public final class Reporter implements Monitored, AutoCloseable
 
     private void checkRoom()
     {
-        if (context.directory.toFile().getUsableSpace() < context.freeBytesMin)
+        final Optional<String> lack = lackOfRoom();
+        if (lack.isPresent())
         {
-            throw new IllegalStateException("the disk of " + context.directory + " has less than " +
-                (context.freeBytesMin >> 20) + " MiB free");
+            throw new IllegalStateException(lack.get());
         }
+    }
+
+    private Optional<String> lackOfRoom()
+    {
+        return context.directory.toFile().getUsableSpace() >= context.freeBytesMin ? Optional.empty() : Optional.of(
+            "the disk of " + context.directory + " has less than " + (context.freeBytesMin >> 20) + " MiB free");
     }
 
     /** Reads what this one writes. */
@@ -325,7 +335,29 @@ public final class Reporter implements Monitored, AutoCloseable
     @Override
     public boolean isReady()
     {
-        return !stopped.isDone() && !isFilingFailed && (null == driver || FeedState.LIVE == counters.state());
+        return (null == driver || FeedState.LIVE == counters.state()) && problems().isEmpty();
+    }
+
+    @Override
+    public List<String> problems()
+    {
+        final List<String> problems = new ArrayList<>();
+        if (stopped.isDone())
+        {
+            problems.add("it has stopped, and its log says why");
+        }
+        Disks.problem(context.directory).or(this::lackOfRoom).ifPresent(problems::add);
+        ledger.problem().ifPresent(problems::add);
+        if (isFilingFailed)
+        {
+            problems.add("a day's files are not written yet");
+        }
+        if (null != driver && !ledger.isStandingBy())
+        {
+            counters.problem().ifPresent(problems::add);
+        }
+
+        return problems;
     }
 
     @Override

@@ -54,6 +54,19 @@ class ReporterTest extends SmallMarket
     }
 
     @Test
+    void shouldNameWhatKeepsItsStatementsStale() throws IOException
+    {
+        aliceBuys(10, 10_000);
+        try (Reporter paused = Reporter.launch(context(venue).freeBytesMin(Long.MAX_VALUE)))
+        {
+            await().until(() -> paused.problems().contains("it can't write its ledger, and its log says why"));
+            assertTrue(paused.problems().getFirst().contains("MiB free"), paused.problems()::toString);
+            assertFalse(paused.isReady());
+        }
+        assertEquals(List.of(), ledger.reporter.problems());
+    }
+
+    @Test
     void shouldBeginABlankLedgerWithASnapshotAndSaySo() throws IOException
     {
         venue.setFees(HOUSE, 1_000, 1_000);

@@ -1,6 +1,7 @@
 package io.gavel.trading.fix;
 
 import io.gavel.format.Directories;
+import io.gavel.format.Disks;
 import io.gavel.gateway.Certificates;
 import io.gavel.gateway.http.EventLoops;
 import io.gavel.gateway.projection.Retention;
@@ -21,21 +22,23 @@ import org.agrona.CloseHelper;
 import quickfix.Application;
 import quickfix.Message;
 
+import javax.net.ssl.SSLContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import javax.net.ssl.SSLContext;
 
 /** Serves the sessions of a {@link SessionRegistry}, in all versions on one port. */
 public final class FixAcceptor implements AutoCloseable
@@ -176,6 +179,15 @@ public final class FixAcceptor implements AutoCloseable
     public void register(final Meters meters)
     {
         counts.register(meters);
+    }
+
+    /** A clause for an operator, if the sessions' stores can't be written. */
+    public Optional<String> problem()
+    {
+        final Optional<String> readOnly =
+            Optional.of(settings.directory + " can't be written to").filter(_ -> !Files.isWritable(settings.directory));
+
+        return Disks.problem(settings.directory).or(() -> readOnly).map(fault -> "FIX sessions fail, as " + fault);
     }
 
     boolean hasConnections()

@@ -274,6 +274,12 @@ public final class WebServer implements AutoCloseable
         return error.problem().getBytes(StandardCharsets.UTF_8);
     }
 
+    /** As {@link Requests#certificateWarning}. */
+    public String certificateWarning()
+    {
+        return requests.certificateWarning();
+    }
+
     /** Adds the metrics of its clients. */
     public void register(final Meters meters)
     {

@@ -30,6 +30,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -126,6 +127,12 @@ public final class SdkRelay implements AutoCloseable
     public int port()
     {
         return ((InetSocketAddress)server.localAddress()).getPort();
+    }
+
+    /** A clause for an operator, if its thread has ended or is blocked. */
+    public Optional<String> problem()
+    {
+        return runner.problem();
     }
 
     public void register(final Meters meters)

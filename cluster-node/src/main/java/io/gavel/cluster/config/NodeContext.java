@@ -50,6 +50,7 @@ public final class NodeContext
     private NodeSizes sizes;
     private NodeNetwork network;
     private NodeRetention retention;
+    private OtherProcesses processes;
 
     /**
      * Reads the file, and the system properties over it.
@@ -147,6 +148,7 @@ public final class NodeContext
         hasStatusOnAllAddresses = text(NodeSetting.STATUS_ALL_ADDRESSES).bool();
         feedsMax = text(NodeSetting.FEEDS_MAX).integer(1, ArchiveGuard.FEEDS_MAX);
         retention = NodeRetention.conclude(this);
+        processes = OtherProcesses.conclude(this);
         concludeDirectories();
         concludeIpc();
         return this;
@@ -257,6 +259,12 @@ public final class NodeContext
     {
         final String value = given.get(setting);
         return new SettingText(setting, null != value ? value : setting.defaultValue(profile));
+    }
+
+    /** Those whose health the node passes on. */
+    public OtherProcesses processes()
+    {
+        return processes;
     }
 
     /** The nodes of the venue: all of them. */

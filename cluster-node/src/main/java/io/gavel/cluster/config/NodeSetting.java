@@ -36,6 +36,9 @@ public enum NodeSetting
     /** Whether the status port listens on all addresses of the machine, IPv6 too, and not only on the node's. */
     STATUS_ALL_ADDRESSES("gavel.status.all.addresses", "true or false", "false", "false"),
 
+    /** The metrics ports of the processes that status asks through this node. Those of ./gavel up need no entry. */
+    PROCESSES("gavel.processes", "name=host:port[,name=host:port...]", "", ""),
+
     /** Checks the first operator's password until that is changed. All nodes need the same one. */
     OPERATOR_VERIFIER("gavel.operator.verifier", "SCRAM-SHA-256$iterations:salt$storedKey:serverKey", null, null),
 

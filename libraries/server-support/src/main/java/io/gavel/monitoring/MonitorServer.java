@@ -8,6 +8,7 @@ import io.gavel.venue.DriverFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
@@ -16,11 +17,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Serves {@code /metrics}, {@code /health/live} and {@code /health/ready} to anybody who reaches its port. Micrometer
- * is loaded at the first scrape, so that the start of a process does not wait for it.
+ * Serves {@code /metrics}, {@code /health}, {@code /health/live} and {@code /health/ready} to anybody who reaches its
+ * port. Micrometer is loaded at the first scrape, so that the start of a process does not wait for it.
  */
 public final class MonitorServer implements AutoCloseable
 {
+    /** The path at which a server names its problems. */
+    public static final String HEALTH = "/health";
+
     private static final int BACKLOG = 16;
     private static final int THREADS = 8;
     private static final int BODY_BYTES_MAX = 64 * 1024;
@@ -79,6 +83,7 @@ public final class MonitorServer implements AutoCloseable
         this.monitored = monitored;
         pages = new TreeMap<>(morePages);
         pages.put("/metrics", this::scrape);
+        pages.putIfAbsent(HEALTH, this::health);
         pages.put("/health/live", () -> Page.health(DriverFiles.mendAll() && monitored.isLive()));
         pages.put("/health/ready", () -> Page.health(DriverFiles.mendAll() && monitored.takesClients()));
         // A request that comes too slowly is cut off. The JDK reads this property once, as its server is loaded.
@@ -88,6 +93,16 @@ public final class MonitorServer implements AutoCloseable
         server.setExecutor(executor);
         server.createContext("/", this::handle);
         server.start();
+    }
+
+    private Page health()
+    {
+        final List<String> problems = DriverFiles.mendAll() ?
+            monitored.problems() : List.of("its files in shared memory are lost, so it needs a restart");
+
+        return Page.json(problems.isEmpty() ? 200 : 503, new JsonObject()
+            .put("status", problems.isEmpty() ? "UP" : "DOWN").put("problems", problems)
+            .put("warnings", monitored.warnings()).toString());
     }
 
     private synchronized Page scrape()

@@ -32,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -223,6 +224,12 @@ public final class AlertDesk implements Alerts, TradeListener
     public boolean isClosed()
     {
         return isClosed;
+    }
+
+    /** Any thread: a clause for an operator, if no trade is looked at. */
+    public Optional<String> problem()
+    {
+        return isClosed ? Optional.of("it can't use its alerts, and its log says why") : runner.problem();
     }
 
     /** Feed's thread: whether there are trades that were not looked at yet, and would be lost by a kill. */

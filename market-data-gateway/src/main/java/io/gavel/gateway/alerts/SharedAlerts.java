@@ -119,6 +119,12 @@ public final class SharedAlerts implements Alerts, TradeListener
         return matcher.parts();
     }
 
+    /** Any thread: a clause for an operator, if the thread that looks at trades has ended or is blocked. */
+    public Optional<String> problem()
+    {
+        return runner.problem();
+    }
+
     /** Adds its metrics. */
     public void register(final Meters meters)
     {

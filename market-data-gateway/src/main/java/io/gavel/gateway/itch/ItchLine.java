@@ -22,6 +22,7 @@ import org.agrona.concurrent.SystemNanoClock;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -106,6 +107,12 @@ public final class ItchLine implements AutoCloseable
     public boolean isAlive()
     {
         return null == runner || !runner.isClosed();
+    }
+
+    /** A clause for an operator, if its thread has ended or is blocked. */
+    public Optional<String> problem()
+    {
+        return Optional.ofNullable(runner).flatMap(AgentThread::problem);
     }
 
     /** The route of the directory, with the feed's addresses. */

@@ -27,6 +27,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -238,6 +239,7 @@ class AlertDeskTest
         final CompletionException refused =
             assertThrows(CompletionException.class, () -> add(Kind.AT_OR_ABOVE, 10_100, 0, Alert.NEVER));
         assertEquals("ALERTS_UNAVAILABLE", ((ApiException)refused.getCause()).code());
+        assertEquals(Optional.of("it can't use its alerts, and its log says why"), desk.problem());
         close();
         open();
         final int left = desk.alerts("ann", 0, 1_000).join().size();

@@ -142,7 +142,7 @@ public final class BackupCommand extends ServerCommand
             metrics.serveDuring(
                 "backup", new BackupMonitor(dir, () -> copies.values().stream().map(copy -> copy.report).toList(),
                 () -> copies.values().stream().mapToLong(copy -> copy.refusedFrames()).sum(),
-                () -> sealingProblems().size()), output, this::follow);
+                this::sealingProblems), output, this::follow);
             if (!failed().isEmpty())
             {
                 throw new CommandFailure("the copy of " + ShardCalls.named(failed()) + " has failed");

@@ -1,6 +1,7 @@
 package io.gavel.ops.backup;
 
 import io.gavel.cluster.storage.NodeFiles;
+import io.gavel.format.Disks;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
 
@@ -10,16 +11,25 @@ import java.util.LongSummaryStatistics;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** A backup's health and metrics, as of its newest reports. Of several shards, the one that is worst off counts. */
 record BackupMonitor(Path dir, Supplier<List<BackupReport>> newest, LongSupplier refusedFrames,
-    LongSupplier sealingProblems) implements Monitored
+    Supplier<List<String>> sealingProblems) implements Monitored
 {
     /** It follows a node of each shard. */
     @Override
     public boolean isReady()
     {
         return newest.get().stream().allMatch(report -> report.backup().followedNode() >= 0 && !report.isStalled());
+    }
+
+    @Override
+    public List<String> problems()
+    {
+        return Stream.of(Disks.problem(dir).stream(), newest.get().stream().flatMap(each -> each.problem().stream()),
+            sealingProblems.get().stream().map(why -> "a file is not sealed: " + why))
+            .flatMap(found -> found).distinct().toList();
     }
 
     @Override
@@ -37,7 +47,7 @@ record BackupMonitor(Path dir, Supplier<List<BackupReport>> newest, LongSupplier
         meters.gauge("gavel_backup_copies_set_aside", "Copies of histories that the venue has given up.",
             () -> over(report -> report.backup().setAside().size()).getSum());
         meters.gauge("gavel_backup_unsealed", "Parts of the machine's folder that the last round could not copy.",
-            sealingProblems::getAsLong);
+            () -> sealingProblems.get().size());
         meters.counter("gavel_frames_refused_total", "Frames that were forged, replayed or malformed.",
             refusedFrames::getAsLong);
         meters.disk(NodeFiles.diskOf(dir.toFile()));

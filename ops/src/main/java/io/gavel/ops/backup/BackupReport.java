@@ -14,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * How far a backup is, beside the venue that it follows.
@@ -72,6 +73,19 @@ record BackupReport(BackupStatus backup, long commitPosition, long eventPosition
     boolean isStalled()
     {
         return (isPathStalled || "BACKING_UP".equals(backup.state())) && stalledSeconds() >= STALLED_SECONDS;
+    }
+
+    /** A clause for an operator, if it has failed, or has lacked something for 15 s without copying. */
+    Optional<String> problem()
+    {
+        if (isFailed())
+        {
+            return Optional.of("a copy has failed, and its log says why");
+        }
+        final boolean lacksNode = backup.followedNode() < 0 && stalledSeconds() >= STALLED_SECONDS;
+
+        return Optional.of("it has copied nothing for " + stalledSeconds() + " s")
+            .filter(_ -> isStalled() || lacksNode);
     }
 
     /** How many bytes of the log are not copied yet: -1 where no node tells how far the venue is. */

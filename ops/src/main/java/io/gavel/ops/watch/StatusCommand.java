@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 /** Shows how every part of a venue is. */
 @Command(
     name = "status",
-    description = "Show the health of the venue, its nodes and its gateways, and what is safe to do next.")
+    description = "Show the health of the venue, its nodes and its other processes, and what is safe to do next.")
 public final class StatusCommand extends VenueCommand
 {
     @Option(names = "--watch",
@@ -83,7 +83,8 @@ public final class StatusCommand extends VenueCommand
         }
         return new LiveScreen.Frame(output.json() ? sample.document().setAll(gateways) : null,
             text(sample.verdict(), output.caller()) + "\n\n" + ofEachShard(sample, shard ->
-            shard.status().text() + (shard == sample ? lines : "") + shard.status().retentionText()));
+            shard.status().text() + (shard == sample ? lines : "") + ProcessFindings.text(shard.processes()) +
+            shard.status().retentionText()));
     }
 
     /** A text about each cluster. Where there are several, each has its shard above it. */

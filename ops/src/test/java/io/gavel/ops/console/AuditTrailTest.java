@@ -6,6 +6,7 @@ import io.gavel.gateway.EventNode;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Sql;
+import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.storage.RecordedEvents;
 import io.gavel.schema.AdjustBalanceEncoder;
@@ -26,6 +27,8 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
@@ -37,6 +40,28 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class AuditTrailTest
 {
+    @Test
+    void shouldTellOfAFailureUntilItCanWriteAgain(@TempDir final Path folder) throws IOException, SQLException
+    {
+        try (AuditTrail trail = new AuditTrail(folder.resolve("audit.db"));
+            Connection other = new SqliteDatabase(folder.resolve("audit.db")).connect())
+        {
+            Sql.execute(other, "CREATE TRIGGER fault BEFORE INSERT ON names BEGIN SELECT RAISE(ABORT, 'full'); END");
+            other.commit();
+            assertEquals(Optional.empty(), trail.problem());
+
+            assertThrows(CommandFailure.class, () -> trail.putNames(Map.of("participant 1", "olga")));
+            assertThrows(CommandFailure.class, trail::retry);
+            assertEquals(Optional.of("its audit trail fails"), trail.problem());
+
+            Sql.execute(other, "DROP TRIGGER fault");
+            other.commit();
+            trail.retry();
+            assertEquals(Optional.empty(), trail.problem());
+            assertEquals(Optional.empty(), trail.name(""));
+        }
+    }
+
     @Test
     void shouldKeepShardsEventsApartAndLoseOnlyTheRestoredOnes(@TempDir final Path folder) throws IOException
     {

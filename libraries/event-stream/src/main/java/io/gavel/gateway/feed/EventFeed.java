@@ -634,7 +634,7 @@ public final class EventFeed implements Agent
         final boolean isNewState = counters.state != state;
         if (isNewState || node != notifiedNode)
         {
-            counters.state = state;
+            counters.onState(state);
             notifiedNode = node;
             if (isNewState)
             {

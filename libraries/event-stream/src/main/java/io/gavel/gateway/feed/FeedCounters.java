@@ -2,6 +2,7 @@ package io.gavel.gateway.feed;
 
 import io.gavel.monitoring.Meters;
 
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -12,6 +13,9 @@ import java.util.function.Supplier;
 public final class FeedCounters
 {
     private static final long QUIET_MS = 1_000;
+    // Longer than a change of node takes.
+    private static final long NOT_LIVE_NS_MAX = TimeUnit.SECONDS.toNanos(10);
+    private static final long LAG_SECONDS_MAX = 30;
 
     final AtomicLong switches = new AtomicLong();
     final AtomicLong gaps = new AtomicLong();
@@ -24,6 +28,7 @@ public final class FeedCounters
     volatile int node = -1;
     volatile int nodes;
     volatile FeedState state = FeedState.CATCHING_UP;
+    private volatile long notLiveSinceNs = System.nanoTime();
     private volatile long lagMs;
     private volatile long deliveredAtMs;
 
@@ -52,6 +57,35 @@ public final class FeedCounters
     {
         final boolean isQuiet = FeedState.LIVE == state && System.currentTimeMillis() - deliveredAtMs > QUIET_MS;
         return isQuiet ? 0 : lagMs / 1e3;
+    }
+
+    /** A clause for an operator, if the feed has not been live for ten seconds, or gets its events 30 s late. */
+    public Optional<String> problem()
+    {
+        return problem(System.nanoTime());
+    }
+
+    Optional<String> problem(final long nowNs)
+    {
+        final FeedState now = state;
+        if (FeedState.LIVE == now)
+        {
+            final long seconds = (long)lagSeconds();
+
+            return Optional.of("it is " + seconds + " s behind the venue").filter(_ -> seconds >= LAG_SECONDS_MAX);
+        }
+
+        return Optional.of(FeedState.DISCONNECTED == now ? "no node gives it events" : "it is behind the venue")
+            .filter(_ -> nowNs - notLiveSinceNs > NOT_LIVE_NS_MAX);
+    }
+
+    void onState(final FeedState next)
+    {
+        if (FeedState.LIVE == state)
+        {
+            notLiveSinceNs = System.nanoTime();
+        }
+        state = next;
     }
 
     /** Events were delivered, the last of them with this log time. */

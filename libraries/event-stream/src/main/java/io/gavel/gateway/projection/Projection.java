@@ -25,6 +25,7 @@ import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -57,6 +58,8 @@ public abstract class Projection<R> implements AutoCloseable
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long LEASE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long AWAITED_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(4);
+    // A failure that lasts comes again sooner, also where each new connection works at first.
+    private static final long MENDED_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int CLOSE_TIMEOUT_MS = 5_000;
     // Early commits take a third of the time at most, so they grow with the load.
     private static final int REST_PER_COMMIT = 2;
@@ -84,6 +87,8 @@ public abstract class Projection<R> implements AutoCloseable
     private volatile long advancedNs = System.nanoTime();
     private final AtomicInteger venueEpoch = new AtomicInteger();
     private volatile boolean isForgotten;
+    private volatile boolean isFailing;
+    private volatile boolean isStandingBy;
     private volatile Sleeper tail;
     private volatile BooleanSupplier hasNewsForTail = () -> false;
 
@@ -223,6 +228,19 @@ public abstract class Projection<R> implements AutoCloseable
     public final CompletionStage<UnknownFormatException> refusal()
     {
         return refusal;
+    }
+
+    /** Any thread: a clause for an operator, while it fails or its thread is blocked. */
+    public Optional<String> problem()
+    {
+        return runner.problem()
+            .or(() -> Optional.of("it can't write its " + name + ", and its log says why").filter(_ -> isFailing));
+    }
+
+    /** Whether another process writes the database, so that this one follows no events. */
+    public boolean isStandingBy()
+    {
+        return isStandingBy;
     }
 
     /** Of the thread that follows and writes. */
@@ -509,6 +527,7 @@ public abstract class Projection<R> implements AutoCloseable
         private long restedNs = System.nanoTime();
         private long triedNs = System.nanoTime() - RETRY_NS;
         private long leaseTendedNs = System.nanoTime();
+        private long failedNs;
         // What the log says of this process; null before the first claim.
         private Boolean wasWriter;
 
@@ -529,6 +548,10 @@ public abstract class Projection<R> implements AutoCloseable
                 {
                     return open();
                 }
+                if (isFailing && System.nanoTime() - failedNs > MENDED_NS)
+                {
+                    isFailing = false;
+                }
                 final int work = null != commit && writer.isBatchFull() ? 0 : poll();
                 needs.removeIf(this::resolve);
                 return null == stream ? 1 : work + commitWhereDue(0 == work);
@@ -538,6 +561,8 @@ public abstract class Projection<R> implements AutoCloseable
                 tell(e);
                 release();
                 triedNs = System.nanoTime();
+                failedNs = triedNs;
+                isFailing = true;
                 return 0;
             }
         }
@@ -636,6 +661,7 @@ public abstract class Projection<R> implements AutoCloseable
             connection.rollback();
             onCommitted(from);
             tellRole(isWriter);
+            isStandingBy = !isWriter;
             if (isWriter)
             {
                 writer = writer(connection);
@@ -645,6 +671,7 @@ public abstract class Projection<R> implements AutoCloseable
             else
             {
                 toldFailures.clear();
+                isFailing = false;
             }
             return 1;
         }
@@ -702,6 +729,7 @@ public abstract class Projection<R> implements AutoCloseable
                 restedNs = committedNs + REST_PER_COMMIT * (committedNs - commit.begunNs());
                 commit = null;
                 toldFailures.clear();
+                isFailing = false;
                 answer();
             }
         }

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 public final class MetricsOptions
 {
     @Option(names = "--metrics-port", defaultValue = "0", paramLabel = "PORT",
-        description = "Port for /metrics, /health/live and /health/ready (default: none).")
+        description = "Port for /metrics, /health, /health/live and /health/ready (default: none).")
     private int port;
 
     @Option(names = "--metrics-host", defaultValue = "127.0.0.1", paramLabel = "ADDRESS",

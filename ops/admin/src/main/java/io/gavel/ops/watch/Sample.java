@@ -17,9 +17,10 @@ import java.util.stream.Stream;
  * @param gateways those that the venue's file names.
  * @param shards   the looks at the shards from 1 on. All else is about the first cluster.
  * @param between  what further questions have found wrong between the shards, in the order of its urgency.
+ * @param processes the venue's other processes, as far as the nodes know of them.
  */
 public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gateway> gateways, Rates rates,
-    List<Sample> shards, List<Verdict> between)
+    List<Sample> shards, List<Verdict> between, List<ProcessHealth> processes)
 {
     private static final long LAG_MS_MAX = 3_000;
 
@@ -121,7 +122,12 @@ public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gat
     public Sample(final long timeMs, final VenueStatus status, final List<Node> nodes, final List<Gateway> gateways,
         final Rates rates)
     {
-        this(timeMs, status, nodes, gateways, rates, List.of(), List.of());
+        this(timeMs, status, nodes, gateways, rates, List.of(), List.of(), List.of());
+    }
+
+    Sample withProcesses(final List<ProcessHealth> asked)
+    {
+        return new Sample(timeMs, status, nodes, gateways, rates, shards, between, asked);
     }
 
     /** This look, and those at the further shards: by their ids. */
@@ -168,6 +174,7 @@ public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gat
         document.set("verdict", Output.JSON.valueToTree(verdict()));
         document.set("rates", Output.JSON.valueToTree(rates));
         document.set("gateways", Output.JSON.valueToTree(gateways));
+        document.set("processes", Output.JSON.valueToTree(processes));
         for (final Node node : nodes)
         {
             ((ObjectNode)document.get("nodes").get(node.nodeId())).put("caughtUp", hasCaughtUp(node))

@@ -49,10 +49,10 @@ public final class VenueWatch
             .mapToObj(id -> venue.shards().get(id).members()).toList());
     }
 
-    /** Asks all parts at once, so it takes about two seconds however many are silent; with shards, up to 11. */
+    /** Asks all parts at once, so it takes up to 7 seconds however many are silent; with shards, up to 16. */
     public Sample poll() throws InterruptedException
     {
-        final Sample first = pollCluster();
+        final Sample first = pollWithProcesses();
         followMap(first.status());
         if (shards.isEmpty())
         {
@@ -60,7 +60,7 @@ public final class VenueWatch
                 with(first, List.of(), forgotten.find());
         }
         final List<FutureTask<Sample>> asked =
-            shards.stream().map(shard -> Question.begin(shard::pollCluster)).toList();
+            shards.stream().map(shard -> Question.begin(shard::pollWithProcesses)).toList();
         final List<Sample> all = new ArrayList<>(List.of(first));
         for (final FutureTask<Sample> each : asked)
         {
@@ -71,8 +71,8 @@ public final class VenueWatch
 
     private static Sample with(final Sample first, final List<Sample> further, final List<Verdict> between)
     {
-        return new Sample(
-            first.timeMs(), first.status(), first.nodes(), first.gateways(), first.rates(), further, between);
+        return new Sample(first.timeMs(), first.status(), first.nodes(), first.gateways(), first.rates(), further,
+            between, first.processes());
     }
 
     // While no node of shard 0 tells the map, the last one holds. The first is that of the file.
@@ -94,6 +94,13 @@ public final class VenueWatch
             i < before.size() && before.get(i).venue.members().equals(lists.get(i)) ? before.get(i) :
             new VenueWatch(venue.ofCluster(lists.get(i),
             Optional.ofNullable(venue.shards().get(i + 1)).map(VenueFile.Shard::gateway).orElse(null)))).toList();
+    }
+
+    private Sample pollWithProcesses() throws InterruptedException
+    {
+        final Sample cluster = pollCluster();
+
+        return cluster.withProcesses(ProcessFindings.ask(cluster.status()));
     }
 
     /** Looks at the nodes and gateways of the first cluster, and at no further shard. */

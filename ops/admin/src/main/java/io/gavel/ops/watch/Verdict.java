@@ -100,7 +100,8 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
             emergency(sample), deadNodes(sample), CapacityFindings.warnings(sample), loosenedLogons(sample),
             FundingFindings.of(sample), ClockFindings.of(sample),
             disks(sample), overrunNodes(sample), lags(sample), retention(sample), followerKeys(sample),
-            consumers(sample), gateways(sample), masterKey(sample), groups(sample), errors(sample),
+            consumers(sample), gateways(sample), masterKey(sample), groups(sample),
+            ProcessFindings.of(sample), errors(sample),
             reporterDisks(sample), NetworkFindings.standby(sample),
             certificates(sample), notifiers(sample), builds(sample), UpgradeFindings.of(sample), strictness(sample))
             .flatMap(found -> found).toList();

@@ -1,6 +1,7 @@
 package io.gavel.ops.console;
 
 import io.gavel.client.AdminReport;
+import io.gavel.format.Disks;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.Migration;
@@ -74,11 +75,14 @@ final class AuditTrail implements AutoCloseable
     private static final Retention NEW_TRAIL = new Retention(2_557, 1L << 30);
     private static final int DELETED_ROWS_MIN = 1_000;
 
+    private final Path directory;
     private final SqliteDatabase database;
     private final Retention limits;
     // Null after a failure, until the next transaction.
     private Connection connection;
     private Statements statements;
+    // From a failure until a trial write has worked.
+    private volatile boolean isFailing;
     // With the rows that he may lose before the next count.
     private Sender busiest = new Sender("", 0);
 
@@ -105,6 +109,7 @@ final class AuditTrail implements AutoCloseable
 
     AuditTrail(final Path file, final Retention retention) throws IOException
     {
+        directory = file.toAbsolutePath().getParent();
         database = new SqliteDatabase(file);
         try
         {
@@ -342,6 +347,22 @@ final class AuditTrail implements AutoCloseable
             .toArray();
     }
 
+    /** A clause for an operator, while nothing can be written. It does not wait. */
+    Optional<String> problem()
+    {
+        return Disks.problem(directory).or(() -> Optional.of("its audit trail fails").filter(_ -> isFailing));
+    }
+
+    /** After a failure, finds out whether it can write again. It leaves no row. */
+    synchronized void retry()
+    {
+        if (isFailing)
+        {
+            transaction(() -> update("REPLACE INTO names VALUES ('', '')") + update("DELETE FROM names WHERE id = ''"));
+            isFailing = false;
+        }
+    }
+
     private synchronized <T> T transaction(final Sql.Query<T> work)
     {
         try
@@ -359,6 +380,7 @@ final class AuditTrail implements AutoCloseable
             // After some failures SQLite has ended the transaction by itself, and the driver begins no other.
             CloseHelper.close(e::addSuppressed, connection);
             connection = null;
+            isFailing = true;
             throw new CommandFailure("the audit trail fails, so use the command line: " + e.getMessage(), e);
         }
     }

@@ -142,6 +142,7 @@ public final class Console implements Monitored, AutoCloseable
             throw e;
         }
         every(1, sessions::tend);
+        every(1, audit::retry);
         if (ownLogon != null)
         {
             // At once, as logons wait for its first try.
@@ -227,11 +228,23 @@ public final class Console implements Monitored, AutoCloseable
         return server.url();
     }
 
-    /** Always: it is needed most when the venue does not answer. */
     @Override
     public boolean isReady()
     {
+        return problems().isEmpty();
+    }
+
+    /** Always: it is needed most when the venue does not answer. */
+    @Override
+    public boolean takesClients()
+    {
         return true;
+    }
+
+    @Override
+    public List<String> problems()
+    {
+        return audit.problem().map(fault -> "nobody can log on or act there, as " + fault).stream().toList();
     }
 
     @Override

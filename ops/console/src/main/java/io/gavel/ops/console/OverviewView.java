@@ -6,6 +6,7 @@ import io.gavel.ops.console.Cell.Tone;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.watch.OldCallers;
+import io.gavel.ops.watch.ProcessHealth;
 import io.gavel.ops.watch.Sample;
 import io.gavel.ops.watch.VenueWatch;
 import io.gavel.ops.watch.Verdict;
@@ -166,12 +167,29 @@ final class OverviewView implements View
         IntStream.range(0, shards.size()).forEach(id -> shards.get(id).gateways()
             .forEach(gateway ->
             gateway(gateways, words(gateway.name()) + (id == 0 ? "" : " of shard " + id), gateway)));
+        if (shards.stream().anyMatch(shard -> !shard.processes().isEmpty()))
+        {
+            final Page.Panel processes = page.panel("Processes").columns("Process", "Host", "State");
+            IntStream.range(0, shards.size()).forEach(id -> shards.get(id).processes()
+                .forEach(process -> process(processes, id, process)));
+        }
         // A gateway that is down would keep the page waiting.
         if (sample.status().gateway().isPresent())
         {
             NodeStatus.json(marketData.resolve("/v1/feeds")).ifPresent(answer -> FeedsPanel.add(page, answer));
         }
         return page;
+    }
+
+    private static void process(final Page.Panel panel, final int shardId, final ProcessHealth process)
+    {
+        final Cell state = switch (process.state())
+        {
+            case OK -> Cell.badge("OK", Tone.GOOD);
+            case FAILING -> Cell.badge("Failing", Tone.WARN);
+            case DOWN -> Cell.badge("Down", Tone.BAD);
+        };
+        panel.row(process.name() + (shardId == 0 ? "" : " of shard " + shardId), process.host(), state);
     }
 
     private static void gateway(final Page.Panel panel, final String name, final Sample.Gateway gateway)

@@ -3,18 +3,22 @@ package io.gavel.ops.venue;
 import io.gavel.cluster.config.ConfigurationException;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
+import io.gavel.cluster.config.OtherProcesses;
 import io.gavel.cluster.config.Seat;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.capacity.NodePlan;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.process.Jvm;
+import io.gavel.process.Startup;
 import io.gavel.process.Subprocess;
 import io.gavel.text.TextFile;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
+import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -46,6 +50,7 @@ final class FolderVenue implements AutoCloseable
     private static final long POLL_MS = 100;
     private static final Duration SERVICE_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration REMINDER = Duration.ofSeconds(30);
 
     private final VenueFolder folder;
@@ -62,6 +67,10 @@ final class FolderVenue implements AutoCloseable
     private final List<FolderProcess> services = new CopyOnWriteArrayList<>();
     private final Hosting hosting;
     private final VenueKeeper keeper;
+    // Null unless the nodes ask.
+    private final FolderHealth health;
+    // Of the services that have metrics, by their names.
+    private final Map<String, String> metricsAddresses = new ConcurrentHashMap<>();
     // Services get their follower key from it; null where the machine has no node.
     private volatile Path nodeConfig;
 
@@ -71,10 +80,11 @@ final class FolderVenue implements AutoCloseable
      * @param placements is asked once for each process.
      * @param aotCache   null for none.
      * @param isKept     whether the nodes are checked before their start, and a keeper looks after all processes.
+     * @param isAsked    whether the nodes tell the health of the other processes, for which they need its network.
      */
-    record Hosting(Function<FolderProcess, NodePlacement> placements, Path aotCache, boolean isKept)
+    record Hosting(Function<FolderProcess, NodePlacement> placements, Path aotCache, boolean isKept, boolean isAsked)
     {
-        static final Hosting UP = new Hosting(process -> new NodePlacement(), Jvm.launcherCache(), true);
+        static final Hosting UP = new Hosting(process -> new NodePlacement(), Jvm.launcherCache(), true, true);
     }
 
     /** Reads and checks the folder's files, and starts nothing. */
@@ -96,7 +106,8 @@ final class FolderVenue implements AutoCloseable
         this.hosting = hosting;
         this.progress = progress;
         nodeConfig = otherNode;
-        load();
+        health = hosting.isAsked ? new FolderHealth(this::describeServices) : null;
+        Startup.orClose(health, _ -> load());
         keeper = new VenueKeeper(children, progress, hosting.isKept);
         keeper.takeRequestsIn(folder.data());
         final ProcessReload reload = new ProcessReload(this, progress);
@@ -149,6 +160,43 @@ final class FolderVenue implements AutoCloseable
     {
         children.addService(child(service, argumentsFile(service)));
         services.add(service);
+    }
+
+    private List<FolderHealth.Service> describeServices()
+    {
+        return services.stream().map(each ->
+            new FolderHealth.Service(each.name(), metricsAddresses.get(each.name()), absence(process(each)))).toList();
+    }
+
+    // Without the last line of its log, as anybody who reaches a node may read this.
+    private String absence(final ChildProcess child)
+    {
+        if (child.isAlive())
+        {
+            return null;
+        }
+        if (keeper.isKeptDown(child))
+        {
+            return keeper.absence(child);
+        }
+
+        return child.starts() == 0 ? "it has not been started yet" : "it has ended, and its log says why";
+    }
+
+    // Before each start, as a gateway's file may have been edited.
+    private void noteMetricsAddress(final FolderProcess service)
+    {
+        try
+        {
+            final String address = folder.metricsAddress(service);
+            // An address of IPv6 needs brackets in a URL.
+            metricsAddresses.compute(service.name(),
+                (_, _) -> address == null ? null : address.replaceFirst("^([^\\[]*:.*)(:\\d+)$", "[$1]$2"));
+        }
+        catch (final IOException e)
+        {
+            progress.accept("cannot find the metrics port of " + service.name() + ": " + Errors.describe(e));
+        }
     }
 
     /** The entries by which the processes are started, by name. */
@@ -347,6 +395,14 @@ final class FolderVenue implements AutoCloseable
         if (lacksNotifier(process))
         {
             placement.jvmFlag("-D" + GatewayContext.NOTIFIER + "=" + notifier);
+        }
+        if (health != null && process.is(FolderProcess.NODE))
+        {
+            placement.jvmFlag("-D" + OtherProcesses.SUPERVISOR + "=" + health.address());
+        }
+        else if (health != null)
+        {
+            placement.beforeStart.add(() -> noteMetricsAddress(process));
         }
         process.javaOptions().forEach(placement::jvmFlag);
         if (nodeConfig != null && !process.is(FolderProcess.NODE))
@@ -560,6 +616,8 @@ final class FolderVenue implements AutoCloseable
         }
         // Whatever is not ready by then is among the problems.
         new Patience(CATCH_UP_TIMEOUT, POLL_MS).await(() -> !isBehind());
+        // So that a status which follows at once finds none of them still starting.
+        new Patience(HEALTH_TIMEOUT, POLL_MS).await(health::isReady);
     }
 
     private boolean isBehind() throws InterruptedException
@@ -617,5 +675,6 @@ final class FolderVenue implements AutoCloseable
     {
         keeper.close();
         children.end();
+        CloseHelper.close(health);
     }
 }

@@ -138,6 +138,10 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     {
         writeFolder();
         lock = folder.lock();
+        for (final Map.Entry<String, Path> link : context.dataLinks.entrySet())
+        {
+            Files.createSymbolicLink(folder.data().resolve(link.getKey()), Secrets.directory(link.getValue()));
+        }
         startNodes(this);
         while (shards.size() < context.shards)
         {
@@ -212,13 +216,14 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         placements.put(FolderProcess.CLIENT_GATEWAY, context.clientGateway());
         placements.put(NewShards.COURIER, context.courier());
         runner = new FolderVenue(folder, null, first.context.notifierSettings == null ? null : first.notifierFile(),
-            new FolderVenue.Hosting(this::placementOf, context.aotCache(), false), context::progress);
+            new FolderVenue.Hosting(this::placementOf, context.aotCache(), false, context.asksProcesses),
+            context::progress);
         children.addShard(runner.children());
         runner.startNodes();
         if (context.withGateway)
         {
             // The preparation may set more keys.
-            context.gatewayPreparation.prepare(Files.createDirectory(gatewayData()));
+            context.gatewayPreparation.prepare(Files.createDirectories(gatewayData()));
             VenueFolder.rewrite(folder.config(FolderProcess.GATEWAY), context.gatewayProperties);
         }
     }
@@ -786,6 +791,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         try
         {
             children.end();
+            shards.forEach(shard -> CloseHelper.close(shard.runner));
             CloseHelper.close(lock);
             if (owned != null && context.keep)
             {

@@ -23,6 +23,7 @@ public final class VenueContext
 
     final Map<String, String> nodeProperties = new TreeMap<>();
     final Map<String, String> gatewayProperties = new TreeMap<>();
+    final Map<String, Path> dataLinks = new TreeMap<>();
     private final Map<Integer, NodePlacement> placements = new TreeMap<>();
     private final NodePlacement gateway = new NodePlacement();
     private final NodePlacement clientGateway = new NodePlacement();
@@ -42,6 +43,7 @@ public final class VenueContext
     boolean withFix;
     boolean withAuthority;
     boolean withReporter;
+    boolean asksProcesses;
     // The lines of its settings; null where there is no notifier.
     List<String> notifierSettings;
     Path directoryParent = Path.of(System.getProperty("java.io.tmpdir"));
@@ -167,6 +169,7 @@ public final class VenueContext
         final VenueContext shard = new VenueContext().nodes(nodes).nodeHeap(nodeHeap).withGateway(withGateway)
             .startTimeout(startTimeout).aotCache(aotCache).progress(line -> progress("shard " + shardId + ": " + line));
         shard.withReporter = withReporter;
+        shard.asksProcesses = asksProcesses;
         // Its market data is reached through the same client gateway.
         shard.clientGatewayOptions = clientGatewayOptions;
         shard.nodeProperties.putAll(nodeProperties);
@@ -378,5 +381,19 @@ public final class VenueContext
     public NodePlacement clientGateway()
     {
         return clientGateway;
+    }
+
+    /** Has the nodes tell the health of all other processes, as under {@code up}. No node may have its own network. */
+    public VenueContext askingProcesses()
+    {
+        asksProcesses = true;
+        return this;
+    }
+
+    /** Makes a directory of the venue's data, such as {@code reporter}, a link to a new one elsewhere. */
+    public VenueContext linkData(final String name, final Path target)
+    {
+        dataLinks.put(name, target);
+        return this;
     }
 }

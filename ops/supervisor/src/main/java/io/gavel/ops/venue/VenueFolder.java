@@ -2,6 +2,7 @@ package io.gavel.ops.venue;
 
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.format.Directories;
+import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.text.TextFile;
 import io.gavel.venue.Members;
@@ -150,6 +151,20 @@ public record VenueFolder(Path path)
     List<FolderProcess> processes() throws IOException
     {
         return FolderProcess.read(path.resolve(PROCESSES));
+    }
+
+    /** Where a process that is no node serves its metrics, as host:port; null if it does not. */
+    String metricsAddress(final FolderProcess service) throws IOException
+    {
+        if (!service.is(FolderProcess.GATEWAY) || service.option("--config") == null)
+        {
+            return "0".equals(service.option("--metrics-port")) ? null : service.address("--metrics-port");
+        }
+        final Properties keys = TextFile.properties(path.resolve(service.option("--config")));
+        final String port = keys.getProperty(GatewayContext.METRICS_PORT, "").strip();
+
+        return port.matches("0?") ? null :
+            keys.getProperty(GatewayContext.METRICS_HOST, NewVenue.LOOPBACK).strip() + ":" + port;
     }
 
     /** The configurations of its nodes. */
