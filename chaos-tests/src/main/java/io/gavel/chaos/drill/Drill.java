@@ -2,12 +2,14 @@ package io.gavel.chaos.drill;
 
 import io.gavel.chaos.fault.FaultMakers;
 import io.gavel.chaos.fault.PoweredDisk;
+import io.gavel.chaos.fault.SmallDisk;
 import io.gavel.chaos.fault.TestHosts;
 import io.gavel.chaos.load.Clients;
 import io.gavel.cluster.config.Durability;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.VenueContext;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -156,6 +158,14 @@ public final class Drill
     {
         equipment = (context, seed) -> FaultMakers.withPoweredDisks(context, DrillVenue.NODES);
         return unavailable(PoweredDisk::unavailable);
+    }
+
+    /** Puts the nodes of its own venue, and these directories of its data, each on a disk that can be filled. */
+    public Drill withSmallDisks(final List<String> directories)
+    {
+        equipment = (context, seed) -> FaultMakers.withSmallDisks(context, DrillVenue.NODES, directories);
+
+        return unavailable(SmallDisk::unavailable);
     }
 
     /** Gives the nodes of its own venue traps for their elections. */

@@ -5,12 +5,15 @@ import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.process.Startup;
 import org.agrona.CloseHelper;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -20,12 +23,15 @@ import java.util.function.Supplier;
 public final class FaultMakers implements AutoCloseable
 {
     private static final long DISK_BYTES = 2L << 30;
+    // A reporter wants gigabytes to be free. Only what is written takes memory.
+    private static final long SERVICE_DISK_BYTES = 16L << 30;
 
     private final BridgedNetwork network;
     private final PacketFaults packets;
     private final List<WallClock> clocks = new ArrayList<>();
     private final List<SlowSyncs> syncs = new ArrayList<>();
     private final List<SmallDisk> disks = new ArrayList<>();
+    private final Map<String, SmallDisk> serviceDisks = new TreeMap<>();
     private final List<PoweredDisk> poweredDisks = new ArrayList<>();
     private Perimeter perimeter;
     private TestHosts hosts;
@@ -162,6 +168,27 @@ public final class FaultMakers implements AutoCloseable
         }
     }
 
+    /** Puts the nodes, and some directories of the venue's data, each on a disk of its own. */
+    public static FaultMakers withSmallDisks(
+        final VenueContext context, final int nodes, final List<String> directories)
+    {
+        return Startup.orClose(new FaultMakers(null, 0), makers ->
+        {
+            makers.placeOnSmallDisks(context, nodes);
+            for (final String name : directories)
+            {
+                makers.serviceDisks.put(name, SmallDisk.mount(name, SERVICE_DISK_BYTES));
+                context.linkData(name, makers.disk(name).directory().resolve("data"));
+            }
+        });
+    }
+
+    /** That of a directory which {@link #withSmallDisks} was given. */
+    public SmallDisk disk(final String directory)
+    {
+        return Objects.requireNonNull(serviceDisks.get(directory), () -> directory + " has no disk of its own");
+    }
+
     private void placeOnSmallDisks(final VenueContext context, final int nodes)
     {
         for (int nodeId = 0; nodeId < nodes; nodeId++)
@@ -246,6 +273,7 @@ public final class FaultMakers implements AutoCloseable
         clocks.forEach(clock -> clock.shift(Duration.ZERO));
         syncs.forEach(each -> each.delay(Duration.ZERO));
         disks.forEach(SmallDisk::free);
+        serviceDisks.values().forEach(SmallDisk::free);
         poweredDisks.forEach(PoweredDisk::free);
     }
 
@@ -264,6 +292,12 @@ public final class FaultMakers implements AutoCloseable
             SystemCommand.run("cp", "-a", "--sparse=always", dataDirs.get(nodeId).toString(),
                 directory.resolve("node" + nodeId).toString());
         }
+        serviceDisks.forEach((name, disk) ->
+        {
+            SystemCommand.run("rm", "-f", directory.resolve(name).toString());
+            SystemCommand.run("cp", "-a", "--sparse=always", disk.directory().resolve("data").toString(),
+                directory.resolve(name).toString());
+        });
     }
 
     /** Removes everything; the venue has to be closed. Goes on to the end where something can't be removed. */
@@ -273,6 +307,7 @@ public final class FaultMakers implements AutoCloseable
         final List<AutoCloseable> all = new ArrayList<>(clocks);
         all.addAll(syncs);
         all.addAll(disks);
+        all.addAll(serviceDisks.values());
         all.addAll(poweredDisks);
         all.add(packets);
         all.add(elections);

@@ -57,6 +57,7 @@ public final class DrillCatalog
         PausedWriter.drill(),
         AlertsFailover.drill(),
         ReporterKill.drill(),
+        EveryDisk.drill(),
         ManyFeeds.drill(),
         ItchFeed.drill(),
         HostileBytes.drill(),
