@@ -115,7 +115,7 @@ class ChartTest
     {
         final Map<String, JsonNode> objects = render("shards=1");
 
-        assertFalse(objects.get("StatefulSet v-gateway-main").toString().contains("--plain-too"));
+        assertFalse(objects.toString().contains("--plain-too"));
         assertTrue(objects.get("ConfigMap v-files").path("data").path(VenueFile.NAME).asString()
             .contains("gavel.client.gateway.url=https://"));
     }
