@@ -36,7 +36,7 @@ public final class ClusterCommand extends Benchmark
 
     @Option(names = "--warm-up", defaultValue = "90", paramLabel = "SECONDS",
         description = "Seconds of closed loop at most before the first step; they end where the throughput has not " +
-        "risen for ten seconds (default: ${DEFAULT-VALUE}).")
+        "risen, and little was compiled, for ten seconds (default: ${DEFAULT-VALUE}).")
     private int warmUp;
 
     @Option(names = "--rounds", defaultValue = "2", paramLabel = "COUNT",

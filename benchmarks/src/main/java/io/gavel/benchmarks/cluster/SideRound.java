@@ -38,6 +38,8 @@ final class SideRound
     private static final int SLICE_SECONDS = 2;
     private static final int STEADY_SLICES = 5;
     private static final double RISE = 1.05;
+    // A tenth of one core.
+    private static final long COMPILING_NS_MIN = Duration.ofSeconds(SLICE_SECONDS).toNanos() / 10;
 
     private final Side side;
     private final LoadShape shape;
@@ -150,7 +152,7 @@ final class SideRound
     private StepStats run(final LocalVenue venue, final Load load, final List<StepStats> open)
         throws InterruptedException
     {
-        warmUp(load);
+        warmUp(venue, load);
         final RoundStats.Cost before = cost(venue);
         final StepStats closed = new LoadLoop(load, step + ", closed loop", progress)
             .closed(shape.window(), Duration.ofSeconds(shape.seconds()));
@@ -173,8 +175,8 @@ final class SideRound
             leader.document().path("eventPosition").asLong());
     }
 
-    // Until the JVMs have compiled what there is to compile, and so get no faster any more.
-    private void warmUp(final Load load)
+    // Until the JVMs have compiled what there is to compile. On few cores, the rate stands still long before that.
+    private void warmUp(final LocalVenue venue, final Load load)
     {
         double best = 0;
         int slicesSinceBest = 0;
@@ -186,9 +188,12 @@ final class SideRound
                 // Small batches take other paths than large ones.
                 new LoadLoop(load, step + ", warm-up", progress).open(shape.average(), SLICE_SECONDS);
             }
+            final ProcessorUse before = ProcessorUse.of(pids(venue).values());
             final double achieved = new LoadLoop(load, step + ", warm-up", progress)
                 .closed(shape.window(), Duration.ofSeconds(SLICE_SECONDS)).achieved();
-            slicesSinceBest = achieved > best * RISE ? 0 : slicesSinceBest + 1;
+            final boolean isCompiling = ProcessorUse.of(pids(venue).values()).since(before).busyNs()
+                .getOrDefault(ProcessorUse.Part.COMPILERS, 0L) >= COMPILING_NS_MIN;
+            slicesSinceBest = isCompiling || achieved > best * RISE ? 0 : slicesSinceBest + 1;
             best = Math.max(best, achieved);
         }
     }
