@@ -224,7 +224,7 @@ final class VenueSession implements AutoCloseable
         if (embedded == null)
         {
             // What a killed process had not sent is dropped: another gateway may have said that it was not placed.
-            settings.logon.journal(settings.directory.resolve("journal")).recovery(Recovery.WITHDRAW);
+            settings.logon.journal(GatewayJournal.ofThisBoot(settings.directory)).recovery(Recovery.WITHDRAW);
         }
         client = GavelClient.connect(settings.logon
             .mergedShards()
