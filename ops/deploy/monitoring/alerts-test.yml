@@ -244,6 +244,16 @@ tests:
         eval_time: 2m
         exp_samples:
           - {labels: '{alertname="GavelEmergencyLogon", venue="a"}', value: 1}
+  - name: a member is throttled
+    interval: 1m
+    input_series:
+      - {series: 'gavel_throttled_participants{venue="a", instance="a1"}', values: 0 1 1 1}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 1m, exp_samples: []}
+      - expr: count by (alertname, venue) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="GavelMemberThrottled", venue="a"}', value: 1}
   - name: somebody resets a colleague's second factor
     interval: 1m
     input_series:

@@ -103,6 +103,14 @@ groups:
           summary: The venue is more than 80 % full, and refuses its heaviest participants first.
           action: See ./gavel capacity show. Raise the capacity, or limit that participant.
 
+      - alert: GavelMemberThrottled
+        expr: max by (venue) (gavel_throttled_participants) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: A member floods venue {{ $labels.venue }} with useless messages, and is throttled.
+          action: See ./gavel status for his name, and ask him to stop his program.
+
       - alert: GavelBoundNear
         expr: max by (venue, bound) (gavel_bound_left_seconds and gavel_bound_near == 1)
         for: 1m

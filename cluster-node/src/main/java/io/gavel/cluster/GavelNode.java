@@ -182,6 +182,7 @@ public final class GavelNode implements AutoCloseable
             context, directory.makePrivate(), driverDirectory.path(), build, errors, terminated::countDown);
         contexts.setUpModuleBy((module) -> addRules(module, host));
         contexts.resolveBy(new MovedNodes(context.members(), () -> host.seat().members()));
+        contexts.throttleBy(figures.budgets());
         powerCuts.begin();
         retention = openRetention(format);
         driver = recovery.launch(() -> contexts.launch(authenticator, credentials, strictness, figures.hops(),

@@ -433,6 +433,7 @@ final class MatchingService implements NodeService
             output.checkLockedOut(exchange.venue());
             snapshots.poll(exchange.venue());
             room.poll(exchange.venue(), System.nanoTime());
+            figures.budgets().poll(exchange.venue(), room.disk());
             figures.trades(exchange.venue().matchId() - matchIdAtStart);
             slowCommands.poll();
             checkStart();

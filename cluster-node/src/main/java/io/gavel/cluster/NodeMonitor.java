@@ -89,6 +89,8 @@ record NodeMonitor(
         figures.tables().register(meters);
         figures.capacity().register(meters);
         figures.shards().register(meters);
+        meters.gauge("gavel_throttled_participants", "Participants who flood the venue with useless messages.",
+            figures.budgets()::throttledCount);
         meters.gauge("gavel_emergency_logon", "1 while an emergency logon has a session, and for an hour after.",
             () -> figures.emergency().isInUse(figures.logClock().timeNs()) ? 1 : 0);
         meters.gauge("gavel_staff_logon_loosened",

@@ -2,6 +2,7 @@ package io.gavel.cluster;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.gavel.cluster.config.NodeHeap;
+import io.gavel.cluster.throttle.DiskRoom;
 import io.gavel.engine.Behaviour;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Capacity;
@@ -32,6 +33,7 @@ final class NodeRoom
     private long lastLookNs = System.nanoTime() - LOOK_INTERVAL_NS;
     private long warnedOfBytes;
     private boolean isDiskFull;
+    private boolean isAtReserve;
     private int restoreNumber;
 
     /** For a node that does not start with less free space than a minimum; with 0 it never finds its disk full. */
@@ -114,12 +116,24 @@ final class NodeRoom
     {
         final long freeBytes = diskFreeBytes.getAsLong();
         final long neededBytes = 2 * spaceMinBytes + stateBytes + (isDiskFull ? spaceMinBytes / 2 : 0);
+        isAtReserve = freeBytes < spaceMinBytes + stateBytes;
         if (spaceMinBytes > 0 && isDiskFull != freeBytes < neededBytes)
         {
             isDiskFull = !isDiskFull;
             warnings.accept("its disk has " + (freeBytes >> 20) + " MiB free: " +
                 (isDiskFull ? "new orders are refused while it leads" : "it takes new orders again"));
         }
+    }
+
+    /** As of the last look. On the service's thread. */
+    DiskRoom disk()
+    {
+        if (!isDiskFull)
+        {
+            return DiskRoom.AMPLE;
+        }
+
+        return isAtReserve ? DiskRoom.RESERVE : DiskRoom.NEARLY_FULL;
     }
 
     /** On the consensus module's thread: the notice that is due, once; else null. */

@@ -12,6 +12,7 @@ import io.gavel.cluster.metrics.KillFigures;
 import io.gavel.cluster.metrics.RestoreFigures;
 import io.gavel.cluster.metrics.ShardFigures;
 import io.gavel.cluster.metrics.TableUse;
+import io.gavel.cluster.throttle.Budgets;
 import io.gavel.cluster.warmup.WarmUp;
 import io.gavel.engine.Behaviour;
 
@@ -44,6 +45,7 @@ final class NodeStats
     private final TableUse tables = new TableUse();
     private final CapacityUse capacity = new CapacityUse();
     private final KillFigures kills = new KillFigures();
+    private final Budgets budgets = new Budgets();
     private final ShardFigures shards = new ShardFigures();
     private final FundingFigures funding = new FundingFigures();
     private final RestoreFigures restore = new RestoreFigures();
@@ -153,6 +155,11 @@ final class NodeStats
     CapacityUse capacity()
     {
         return capacity;
+    }
+
+    Budgets budgets()
+    {
+        return budgets;
     }
 
     KillFigures kills()

@@ -192,6 +192,8 @@ final class NodeStatus implements AutoCloseable
         figures.startTimes().appendTo(json);
         figures.warmUp().appendTo(json);
         figures.kills().appendTo(json);
+        json.put("throttled", new JsonObject()
+            .put("count", figures.budgets().throttledCount()).put("names", figures.budgets().throttledNames()));
         json.put("closedAfterRestore", figures.restore().isClosed());
         json.put("restoreAwaitsReview", figures.restore().awaitsReview());
         figures.shards().appendTo(json);

@@ -9,6 +9,7 @@ import io.gavel.engine.EngineOutput;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.Venue;
 import io.gavel.engine.participant.Participants;
+import io.gavel.engine.session.MessageGroup;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.PackedEvents;
 import org.agrona.DirectBuffer;
@@ -88,6 +89,18 @@ final class ServiceOutput implements EngineOutput
     public void onCommandResult(final boolean isAdmin, final int templateId, final RejectReason reason)
     {
         figures.results().add(isAdmin, templateId, reason);
+    }
+
+    @Override
+    public void onUsefulCommand(final int participantId)
+    {
+        figures.budgets().onUsefulCommand(participantId);
+    }
+
+    @Override
+    public void onUselessMessage(final int participantId, final MessageGroup group, final long logTimeNs)
+    {
+        figures.budgets().onUselessMessage(participantId, group, logTimeNs);
     }
 
     Egress egress()

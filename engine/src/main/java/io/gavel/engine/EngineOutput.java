@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.session.MessageGroup;
 import io.gavel.schema.RejectReason;
 import org.agrona.DirectBuffer;
 
@@ -36,6 +37,16 @@ public interface EngineOutput
 
     /** A command of the admin or the order entry schema is decided; not told again where it is sent again. */
     default void onCommandResult(final boolean isAdmin, final int templateId, final RejectReason reason)
+    {
+    }
+
+    /** A participant's order, cancel, replace or admin command was accepted, and was worth its room in the log. */
+    default void onUsefulCommand(final int participantId)
+    {
+    }
+
+    /** A member's message was refused, or changed nothing that it could not change again and again. */
+    default void onUselessMessage(final int participantId, final MessageGroup group, final long logTimeNs)
     {
     }
 

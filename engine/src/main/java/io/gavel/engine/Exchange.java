@@ -22,6 +22,7 @@ import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;
+import io.gavel.engine.session.Throttling;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.engine.snapshot.PublicHashes;
 import io.gavel.engine.snapshot.SnapshotLoader;
@@ -45,6 +46,7 @@ public final class Exchange
     private final EventEncoder events;
     private final ReportEncoder reports;
     private final SessionReplies replies;
+    private final Throttling throttling;
     private final Trading trading;
     private final Phases phases;
     private final Calendars calendars;
@@ -115,6 +117,7 @@ public final class Exchange
         events = new EventEncoder(venue, output);
         reports = new ReportEncoder(venue, events);
         replies = new SessionReplies(venue.behaviour(), venue.lineage(), output);
+        throttling = new Throttling(venue, output, events, replies);
         final Indicatives indicatives = new Indicatives(venue, output);
         trading = new Trading(venue, output, events, reports, indicatives);
         orderCommands[NewOrderSingleDecoder.TEMPLATE_ID] = OrderCommand.NEW;
@@ -237,6 +240,11 @@ public final class Exchange
             output.onSessionRefused(sessionId);
             return;
         }
+        if (throttling.reads(buffer, offset, length))
+        {
+            onThrottledCommands(sessionId, session);
+            return;
+        }
         if (!isWhole)
         {
             venue.addMalformed();
@@ -251,6 +259,7 @@ public final class Exchange
         }
         if (InboundMessage.Kind.RESUME == frame.kind())
         {
+            throttling.onUseless(session, frame);
             connections.onResume(frame, sessionId);
         }
         else if (InboundMessage.Kind.QUERY != frame.kind())
@@ -259,6 +268,11 @@ public final class Exchange
         }
         else if (isWhole && ShardAdapter.takes(frame.templateId()))
         {
+            // Between shards, these bring the funds for orders that another shard then accepts.
+            if (!venue.shards().isSharded())
+            {
+                throttling.onUseless(session, frame);
+            }
             shards.onMessage(frame, session);
             absence.poll();
             // A copy may have delisted an instrument, or closed its group.
@@ -267,6 +281,7 @@ public final class Exchange
         }
         else if (isWhole)
         {
+            throttling.onUseless(session, frame);
             queries.onQuery(frame, buffer, sessionId);
         }
         else
@@ -418,7 +433,12 @@ public final class Exchange
         final long clientSeq = frame.firstField();
         final Connection connection = null == session ? null : session.connection();
         final long expected = null == connection ? 0 : connection.outcomes().last() + 1;
-        final RejectReason reason = checkSequence(session, clientSeq, expected);
+        final RejectReason reason =
+            RejectReason.NONE != frame.reason() ? frame.reason() : checkSequence(session, clientSeq, expected);
+        if (RejectReason.NONE != reason || clientSeq < expected)
+        {
+            throttling.onUseless(session, frame);
+        }
         if (RejectReason.NONE != reason)
         {
             // A reply must not overtake the reports of the batch's earlier commands.
@@ -437,12 +457,22 @@ public final class Exchange
         }
     }
 
+    private void onThrottledCommands(final long sessionId, final Session session)
+    {
+        final long expected = null == session.connection() ? 0 : session.connection().outcomes().last() + 1;
+        final RejectReason reason = checkSequence(session, throttling.clientSeq(), expected);
+        if (RejectReason.NONE == reason)
+        {
+            throttling.refuse(session);
+        }
+        else
+        {
+            replies.commandRejected(sessionId, throttling.clientSeq(), expected, reason);
+        }
+    }
+
     private RejectReason checkSequence(final Session session, final long clientSeq, final long expectedSeq)
     {
-        if (RejectReason.NONE != frame.reason())
-        {
-            return frame.reason();
-        }
         if (null == session || null == venue.participants().get(session.participantId()))
         {
             return RejectReason.UNKNOWN_PARTICIPANT;
@@ -477,6 +507,7 @@ public final class Exchange
         }
         connection.outcomes().add(answer.resultId, answer.eventSeq, answer.reason.value());
         output.onCommandResult(InboundMessage.Kind.ADMIN == frame.kind(), frame.templateId(), answer.reason);
+        throttling.onAnswered(sender, frame, answer.reason);
         if (venue.dueWork().isDue())
         {
             finishInput();

@@ -26,7 +26,7 @@ class OutsideRolesTest implements EngineOutput
     // What even a reader of market data may ask.
     private static final Set<String> PUBLIC = Set.of("SelfQuery", "EpochQuery", "InstrumentQuery", "AssetQuery",
         "TradingStateQuery", "GroupQuery", "CalendarQuery", "DayRollQuery", "ActionLogQuery",
-        "FeeTierQuery", "FundingTermsQuery", "ShardMapQuery", "AwaitCopies");
+        "FeeTierQuery", "FundingTermsQuery", "ShardMapQuery", "AwaitCopies", "SymbolQuery");
     private static final Map<Role, Set<String>> OWN = Map.of(
         Role.CUSTODIAN, Set.of("ReportDeposit", "ReportWithdrawal", "RestateWithdrawal", "EndReconciliation",
             "PaymentQuery", "SendFunds", "AwaitFunds"),

@@ -3,6 +3,7 @@ package io.gavel.engine;
 import io.gavel.engine.admin.ShardAdapter;
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.session.CommandBatch;
+import io.gavel.engine.session.Throttling;
 import io.gavel.schema.AddShardDecoder;
 import io.gavel.schema.BracketDecoder;
 import io.gavel.schema.CommandBatchDecoder;
@@ -63,10 +64,15 @@ final class SchemaCoverage implements EngineOutput
         input.wrap(message, 0);
         executed = 0;
         final long leaderMaxBytes = exchange.venue().capacity().leaderMaxBytes();
+        final long eventSeq = exchange.eventSeq();
         exchange.onMessage(sessionId, message, 0, message.capacity(), nowNs);
         if (NodeNotice.isNotice(message, 0, message.capacity()))
         {
             countIf(leaderMaxBytes != exchange.venue().capacity().leaderMaxBytes(), ADMIN, input.templateId());
+        }
+        else if (Throttling.isThrottledCommands(message, 0, message.capacity()))
+        {
+            countIf(exchange.eventSeq() > eventSeq, ADMIN, input.templateId());
         }
         else if (CommandBatch.isBatch(message, 0, message.capacity()))
         {

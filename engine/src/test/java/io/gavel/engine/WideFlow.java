@@ -27,6 +27,8 @@ import io.gavel.schema.SetOutsideIdEncoder;
 import io.gavel.schema.SetRequiredTermsEncoder;
 import io.gavel.schema.SetStrictEncoder;
 import io.gavel.schema.SetTickAndLotEncoder;
+import io.gavel.schema.SymbolQueryEncoder;
+import io.gavel.schema.ThrottledCommandsEncoder;
 import io.gavel.venue.Feature;
 import io.gavel.venue.OrderParties;
 import io.gavel.venue.SchemaVersion;
@@ -196,7 +198,8 @@ final class WideFlow
             case 2 -> end(begin(new CalendarQueryEncoder()).groupId(dice(4) - 1));
             case 3 -> end(begin(new FeeQueryEncoder()));
             case 4 -> end(begin(new FeeTableQueryEncoder()).fromRow(dice(5) - 1));
-            case 5 -> end(begin(new DayRollQueryEncoder()));
+            case 5 -> end(0 == dice(2) ?
+                begin(new DayRollQueryEncoder()) : begin(new SymbolQueryEncoder()).symbol("USD"));
             case 6 -> end(begin(new EpochQueryEncoder()));
             case 7 -> end(begin(new ActionLogQueryEncoder()).afterActionId(dice(6) - 1));
             case 8 -> end(begin(new DirectoryQueryEncoder()).afterId(dice(8) - 2).ownerId(dice(8) - 1)
@@ -314,7 +317,7 @@ final class WideFlow
     private void changeCluster()
     {
         final Lineage lineage = venue.lineage();
-        switch (dice(7))
+        switch (dice(8))
         {
             case 0 -> flow.input.onNewTerm(flow.nowNs(), newestBehaviour, ++restores);
             case 1, 2 ->
@@ -324,8 +327,18 @@ final class WideFlow
             }
             case 3 -> flow.send(1 + dice(RandomFlow.TRADERS), end(begin(new ResumeEncoder()).connectionId(dice(2))
                 .sdkVersion(1).venueId(lineage.venueId()).epoch(dice(2) * lineage.epoch())));
+            case 4 -> throttle(1 + dice(RandomFlow.TRADERS));
             default -> flow.activate(Math.min(venue.behaviour().version() + 1, newestBehaviour));
         }
+    }
+
+    // Some of the commands may have been executed, or leave a gap.
+    private void throttle(final int trader)
+    {
+        final ThrottledCommandsEncoder held =
+            begin(new ThrottledCommandsEncoder()).clientSeq(flow.seq(trader) + 1 - dice(4));
+        held.ownersCount(1).next().participantId(trader).commands(1 + dice(6));
+        flow.send(trader, end(held));
     }
 
     private <E extends MessageEncoderFlyweight> E begin(final E message)

@@ -183,6 +183,8 @@ public enum Feature
     STRICT_LEIS(22),
     /** A new deposit is refused if another custodian has one with the same reference, asset, account and amount. */
     DEPOSITS_ACROSS_CUSTODIANS(22),
+    /** A client can ask whether one symbol is listed. */
+    SYMBOL_QUERIES(23),
     /** The leader keeps the commands of a participant who floods the venue out of the log, and logs their count. */
     THROTTLING(23),
     /** A notional for each instrument names its asset, and allows no order in an asset for which there is none. */

@@ -405,7 +405,8 @@
         <field name="timeNs" id="2" type="int64" description="log time"/>
         <field name="participantId" id="3" type="int32" description="whose commands they were"/>
         <field name="senderId" id="4" type="int32" description="the participant, or a gateway"/>
-        <field name="count" id="5" type="int32"/>
+        <field name="connectionId" id="5" type="int32" description="the sender&apos;s"/>
+        <field name="count" id="6" type="int32" description="each has used up a clientSeq of the connection"/>
     </sbe:message>
 
     <sbe:message name="KillSwitchSet" id="60" description="Private">

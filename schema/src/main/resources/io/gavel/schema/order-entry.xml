@@ -178,6 +178,17 @@
         <field name="afterInstrumentId" id="2" type="int32" description="page cursor; 0 first"/>
     </sbe:message>
 
+    <sbe:message name="SymbolQuery" id="113" sinceVersion="24" description="Answered by SymbolReply">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="symbol" id="2" type="Symbol"/>
+    </sbe:message>
+
+    <sbe:message name="SymbolReply" id="114" sinceVersion="24" description="What has a symbol">
+        <field name="correlationId" id="1" type="int64"/>
+        <field name="instrumentId" id="2" type="int32" description="of the newest instrument; 0 for none"/>
+        <field name="assetId" id="3" type="int32" description="0 for none"/>
+    </sbe:message>
+
     <sbe:message name="ParticipantQuery" id="15" description="Operators only; answered by ParticipantReply">
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
         <field name="afterParticipantId" id="2" type="int32" description="page cursor; -1 first"/>

@@ -1,6 +1,7 @@
 package io.gavel.chaos.check;
 
 import io.gavel.chaos.load.ReceivedReport;
+import io.gavel.schema.CommandsThrottledDecoder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.RejectReason;
@@ -83,6 +84,11 @@ final class AnswerLog
         {
             log.reports.add(ReceivedReport.of(event));
         }
+    }
+
+    void onThrottled(final CommandsThrottledDecoder event)
+    {
+        log(new Connection(event.senderId(), event.connectionId())).lastClientSeq += event.count();
     }
 
     /** Any report to a connection: its sequences go on without a hole. */

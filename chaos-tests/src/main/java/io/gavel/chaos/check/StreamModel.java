@@ -119,6 +119,8 @@ final class StreamModel
                     new AnswerLog.Connection(commandReport.senderId(), commandReport.connectionId()),
                     commandReport.eventSeq(), commandReport.clientSeq(), commandReport.reportSeq());
             }
+            case CommandsThrottledDecoder.TEMPLATE_ID ->
+                answers.onThrottled(new CommandsThrottledDecoder().wrapAndApplyHeader(buffer, offset, header));
             case BalanceAdjustedDecoder.TEMPLATE_ID ->
                 ledger.onAdjusted(adjusted.wrapAndApplyHeader(buffer, offset, header));
             case EntitlementDecoder.TEMPLATE_ID ->

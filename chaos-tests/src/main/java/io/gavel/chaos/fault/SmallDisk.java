@@ -96,14 +96,24 @@ public final class SmallDisk implements AutoCloseable
     /** Leaves no space: the disk shrinks to a little more than is used, and a file takes that. */
     public void fill()
     {
-        final long used = attempt(mountPoint + " can't be filled", () ->
+        // Somebody may write meanwhile, and a size below what is used is refused.
+        leave(SLACK);
+        appendUntilFull(mountPoint.resolve(FILLER), SLACK);
+    }
+
+    /** Shrinks the disk until so many bytes are free. */
+    public void leave(final long freeBytes)
+    {
+        resize(usedBytes() + freeBytes);
+    }
+
+    public long usedBytes()
+    {
+        return attempt(mountPoint + " can't be measured", () ->
         {
             final FileStore store = Files.getFileStore(mountPoint);
             return store.getTotalSpace() - store.getUsableSpace();
         });
-        // Somebody may write meanwhile, and a size below what is used is refused.
-        resize(used + SLACK);
-        appendUntilFull(mountPoint.resolve(FILLER), SLACK);
     }
 
     /** Writes to a file until its disk is full, which it has to be after so many bytes. */

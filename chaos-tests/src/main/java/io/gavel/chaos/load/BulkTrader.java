@@ -25,8 +25,9 @@ public final class BulkTrader implements AutoCloseable
     private static final String SYMBOL = "BULK";
     private static final String PASSWORD = "bulk-secret";
     private static final BigDecimal FUNDS = BigDecimal.valueOf(100_000_000);
-    private static final int TRADES = 120;
-    private static final int CANCELS = 760;
+    // The venue allows two useless commands for each useful one.
+    private static final int TRADES = 170;
+    private static final int CANCELS = 660;
 
     private final SplittableRandom random;
     private final long buyerId;

@@ -94,7 +94,7 @@ record Refusal(int status, int code, String message, Object data)
             case "MARKET_CLOSED", "INSTRUMENT_HALTED", "MARKET_KILLED", "INSTRUMENT_DELISTED" ->
                 new Refusal(400, -1013, "Market is closed.");
             case "PRICE_OUTSIDE_COLLAR" -> new Refusal(400, -1013, "Filter failure: PERCENT_PRICE");
-            case "RATE_EXCEEDED" -> new Refusal(429, -1015, detail);
+            case "RATE_EXCEEDED", "THROTTLED" -> new Refusal(429, -1015, detail);
             default -> switch (error.httpStatus())
             {
                 case 400, 413 -> new Refusal(error.httpStatus(), -1100, detail);

@@ -362,7 +362,9 @@ final class OrderEntry
     CompletableFuture<Outcome> refuse(final Request request, final Refusal refusal, final long afterSeq)
     {
         final boolean isFirstTry = !request.isInDoubt() && !request.isRepeat();
-        final boolean isForTrail = request.is(MsgType.NEW_ORDER_SINGLE) && refusal.eventSeq() == 0;
+        // The venue has an event of each order that it has rejected, and a count of those that it has throttled.
+        final boolean isForTrail = request.is(MsgType.NEW_ORDER_SINGLE) && refusal.eventSeq() == 0 &&
+            refusal.reason() != RejectReason.THROTTLED;
         if (isForTrail && isFirstTry)
         {
             trading.refusals().record(participantId, asSent(request, refusal));

@@ -222,6 +222,8 @@ public final class Errors
             case NOT_PERMITTED -> new ApiException(403, reason.name(), message);
             case RATE_EXCEEDED -> new ApiException(429, reason.name(), message + ": send it again later")
                 .withHeader("Retry-After", 1);
+            case THROTTLED ->
+                new ApiException(429, reason.name(), message + advice(reason)).withHeader("Retry-After", 1);
             case NO_WITHDRAWAL_RIGHT ->
                 new ApiException(403, reason.name(), "the key may not withdraw: use one that has that right");
             case UNKNOWN_PAYMENT -> new ApiException(404, reason.name(),
@@ -263,7 +265,7 @@ public final class Errors
         };
     }
 
-    /** Follows the name of a reason that several limits share. It is empty for other reasons. */
+    /** Follows the name of a limit's reason that says too little by itself. It is empty for other reasons. */
     public static String limitAdvice(final RejectReason reason)
     {
         return switch (reason)
@@ -271,6 +273,7 @@ public final class Errors
             case DAY_NOTIONAL_LIMIT ->
                 ". Today's trades and open orders would be worth too much, in this instrument or in all together";
             case OPEN_ORDERS_LIMIT -> ". Your open orders would be too many, or worth too much: cancel some";
+            case THROTTLED -> ". Too many of your requests were refused: stop the program that repeats them";
             default -> "";
         };
     }

@@ -4,6 +4,7 @@ import io.gavel.client.CommandRejectedException;
 import io.gavel.client.GavelException;
 import io.gavel.client.RefusedOrder;
 import io.gavel.client.query.Futures;
+import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.trading.link.VenueLink;
 
@@ -47,7 +48,7 @@ public final class Refusals
         {
             link.onBehalfOf(participantId).recordRefusal(order).whenComplete((answer, failure) ->
             {
-                if (null != failure || answer.isRejected())
+                if (null != failure ? !isCounted(failure) : answer.isRejected())
                 {
                     logLoss(participantId, order, null != failure ? failure : answer.rejectReason());
                 }
@@ -57,6 +58,12 @@ public final class Refusals
         {
             logLoss(participantId, order, e);
         }
+    }
+
+    // The trail has a count in place of the order.
+    private static boolean isCounted(final Throwable failure)
+    {
+        return Futures.cause(failure) instanceof CommandRejectedException e && RejectReason.THROTTLED == e.reason();
     }
 
     private static void logLoss(final int participantId, final RefusedOrder order, final Object cause)

@@ -49,7 +49,7 @@ public final class Trading
 
     /** The venue gives these reasons before it looks at a new order's id. */
     public static final Set<RejectReason> BEFORE_THE_ID =
-        Set.of(RejectReason.NOT_PERMITTED, RejectReason.RATE_EXCEEDED);
+        Set.of(RejectReason.NOT_PERMITTED, RejectReason.RATE_EXCEEDED, RejectReason.THROTTLED);
 
     // An embedded venue has executed a command by then, also where it holds the answer back.
     private static final Duration EMBEDDED_TURN_MAX = Duration.ofMillis(250);

@@ -8,6 +8,7 @@ import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusteredMediaDriver;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.codecs.AdminRequestType;
 import io.aeron.cluster.codecs.BackupQueryDecoder;
@@ -37,6 +38,7 @@ import io.gavel.cluster.logon.IpcLimits;
 import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.cluster.metrics.Hops;
+import io.gavel.cluster.throttle.Budgets;
 import io.gavel.engine.Behaviour;
 import io.gavel.names.DriverNames;
 import io.gavel.packet.Packets;
@@ -95,6 +97,9 @@ public final class NodeContexts
     private Consumer<ConsensusModule.Context> moduleSetUp = Objects::requireNonNull;
     private Function<UdpChannelTransport, BooleanSupplier> ingressGates = (port) -> () -> false;
     private Runnable onIngressPacket = () -> {};
+    private Budgets budgets = new Budgets();
+    // Made by the consensus module, before its thread starts.
+    private IngressGuard ingress;
     private Supplier<IdleStrategy> archiveIdle;
     private Supplier<IdleStrategy> consensusIdle;
     private Supplier<IdleStrategy> serviceIdle;
@@ -150,23 +155,13 @@ public final class NodeContexts
         moduleSetUp = setUp;
     }
 
-    /** Launches driver, archive and consensus module. */
-    public ClusteredMediaDriver launch(
-        final VenueAuthenticator authenticator, final CredentialDirectory credentials, final Strictness strictness,
-        final Hops hops)
+    /** Has the leader keep the messages of those whom these budgets name out of the log. */
+    public void throttleBy(final Budgets ofParticipants)
     {
-        return launch(authenticator, credentials, strictness, hops, () -> null, null);
+        budgets = ofParticipants;
     }
 
-    /** The same, with what the node answers in place of its archive. */
-    public ClusteredMediaDriver launch(
-        final VenueAuthenticator authenticator, final CredentialDirectory credentials, final Strictness strictness,
-        final Hops hops, final Supplier<DirectBuffer> notices, final ArchiveAdditions additions)
-    {
-        return launch(authenticator, credentials, strictness, hops, notices, additions, () -> Behaviour.FIRST);
-    }
-
-    /** The same for a leader that logs batches, once the behaviour in force has them. */
+    /** Launches driver, archive and consensus module. The additions are what the node answers for its archive. */
     public ClusteredMediaDriver launch(
         final VenueAuthenticator authenticator, final CredentialDirectory credentials, final Strictness strictness,
         final Hops hops, final Supplier<DirectBuffer> notices, final ArchiveAdditions additions,
@@ -195,14 +190,27 @@ public final class NodeContexts
             .idleStrategySupplier(AfterWork.always(guardedIdle, new ArchiveThrift(archive, clock)::poll));
         ConsensusGuard.install(consensus, strictness);
         consensus.authorisationServiceSupplier(() -> withProofs(backupsOnly(credentials)));
-        consensus.idleStrategySupplier(AfterWork.of(consensusIdle, hops::onConsensusCycle));
+        final BooleanSupplier takesIngress = () -> takesIngress(consensus);
+        consensus.idleStrategySupplier(BetweenCycles.of(AfterWork.of(consensusIdle, hops::onConsensusCycle),
+            () -> null == ingress ? 0 : ingress.logThrottledCommands(takesIngress)));
         final LongSupplier ledTermId = () -> Cluster.Role.LEADER.code() == consensus.clusterNodeRoleCounter().get() ?
             consensus.leadershipTermIdCounter().get() : -1;
         final IpcLimits ipc =
             new IpcLimits(BoundedEndpoint.termLengthMax(context), context.sizes().egressTermLength());
-        return ConsensusModulePatch.launchGuarded(
-            (module) -> new IngressGuard(module, authenticator, ledTermId, notices, behaviour).admitting(ipc),
-            () -> ClusteredMediaDriver.launch(driver, archive, consensus));
+        return ConsensusModulePatch.launchGuarded((module) ->
+        {
+            ingress = new IngressGuard(module, authenticator, ledTermId, notices, behaviour).admitting(ipc)
+                .throttling(budgets, System::nanoTime);
+            return ingress;
+        }, () -> ClusteredMediaDriver.launch(driver, archive, consensus));
+    }
+
+    // As the module itself decides whether to read the ingress. It does not during a snapshot or an election.
+    private static boolean takesIngress(final ConsensusModule.Context module)
+    {
+        return !module.moduleStateCounter().isClosed() &&
+            ConsensusModule.State.ACTIVE.code() == module.moduleStateCounter().get() &&
+            ElectionState.CLOSED.code() == module.electionStateCounter().get();
     }
 
     private void letSleep(final SleepingThreads threads)

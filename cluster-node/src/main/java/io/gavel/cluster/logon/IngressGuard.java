@@ -15,18 +15,23 @@ import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.gavel.cluster.logon.Senders.Sender;
+import io.gavel.cluster.throttle.Budgets;
+import io.gavel.cluster.throttle.Throttle;
 import io.gavel.engine.Behaviour;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.session.CommandBatch;
 import io.gavel.engine.session.InboundMessage;
+import io.gavel.engine.session.Throttling;
 import io.gavel.proof.Envelope;
 import io.gavel.proof.SessionKeys;
+import io.gavel.venue.Feature;
 import io.gavel.venue.ScramSha256;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -63,6 +68,9 @@ public final class IngressGuard implements ControlledFragmentHandler
     private long termId;
     private long sessionId;
     private IpcLimits ipcLimits = IpcLimits.NO_SESSIONS;
+    private Throttle throttle = new Throttle(new Budgets(), System::nanoTime, this::logForThrottle);
+    // Whether the throttle has to see each message of the envelope that is being handled.
+    private boolean isWatched;
 
     /**
      * A guard.
@@ -108,6 +116,33 @@ public final class IngressGuard implements ControlledFragmentHandler
     {
         ipcLimits = limits;
         return this;
+    }
+
+    /** Keeps the messages of those whom the budgets name out of the log, once the behaviour in force allows it. */
+    public IngressGuard throttling(final Budgets budgets, final LongSupplier nanoClock)
+    {
+        throttle = new Throttle(budgets, nanoClock, this::logForThrottle);
+        return this;
+    }
+
+    /**
+     * Logs the throttled commands whose time has come, and gives the count of entries. Call it between the cycles of
+     * the consensus module.
+     *
+     * @param takesIngress whether the module would take a client's message now.
+     */
+    public int logThrottledCommands(final BooleanSupplier takesIngress)
+    {
+        return throttle.isIdle() || !takesIngress.getAsBoolean() ? 0 : throttle.logDueCommands(ledTermId.getAsLong());
+    }
+
+    // Aeron does not look at the frame of a session's message.
+    private boolean logForThrottle(
+        final long ofTermId, final long ofSessionId, final MutableDirectBuffer buffer, final int length)
+    {
+        termId = ofTermId;
+        sessionId = ofSessionId;
+        return Action.ABORT != log(buffer, 0, length, null);
     }
 
     @Override
@@ -208,6 +243,8 @@ public final class IngressGuard implements ControlledFragmentHandler
     private Action handOnMessages(final Sender sender, final int from, final int end, final Header frame)
     {
         final boolean mayBatch = !sender.mayOnlyAsk && behaviour.getAsInt() >= Behaviour.SEVENTH;
+        isWatched = !throttle.isIdle() && behaviour.getAsInt() >= Feature.THROTTLING.behaviour() &&
+            throttle.watches(termId, sessionId, sender.participantId, logons.isGateway(sender.participantId));
         int at = from;
         while (at < end)
         {
@@ -217,6 +254,17 @@ public final class IngressGuard implements ControlledFragmentHandler
                 isLeadersOwn(copy, body, length))
             {
                 return refuse();
+            }
+            if (isWatched && !throttle.admits(copy, body, length))
+            {
+                throttle.holdBack();
+                at = body + length;
+                continue;
+            }
+            if (isWatched && !throttle.logEarlierCommands())
+            {
+                sender.resumeAt = at;
+                return Action.ABORT;
             }
             final int batchEnd = mayBatch ? gather(at, end) : at;
             final boolean isBatch = batchEnd > body + length;
@@ -241,7 +289,9 @@ public final class IngressGuard implements ControlledFragmentHandler
         {
             final int length = copy.getInt(at, LITTLE_ENDIAN);
             final int body = at + Integer.BYTES;
-            if (length > end - body || !batch.add(copy, body, length))
+            final boolean isWhole = length >= 0 && length <= end - body;
+            if (!isWhole || isWatched && at > from && !throttle.admits(copy, body, length) ||
+                !batch.add(copy, body, length))
             {
                 break;
             }
@@ -252,7 +302,8 @@ public final class IngressGuard implements ControlledFragmentHandler
 
     private static boolean isLeadersOwn(final DirectBuffer buffer, final int offset, final int length)
     {
-        return NodeNotice.isNotice(buffer, offset, length) || CommandBatch.isBatch(buffer, offset, length);
+        return NodeNotice.isNotice(buffer, offset, length) || CommandBatch.isBatch(buffer, offset, length) ||
+            Throttling.isThrottledCommands(buffer, offset, length);
     }
 
     private boolean isQuery(final int offset, final int length)

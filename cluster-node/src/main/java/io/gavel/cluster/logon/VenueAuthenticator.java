@@ -5,6 +5,7 @@ import io.aeron.security.SessionProxy;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.participant.StaffLogons;
 import io.gavel.proof.SessionKeys;
+import io.gavel.schema.Role;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ScramSha256;
 
@@ -143,6 +144,11 @@ public final class VenueAuthenticator implements Authenticator
     ParticipantCredential credentialOf(final long sessionId)
     {
         return directory.find(sessions.participantOf(sessionId));
+    }
+
+    boolean isGateway(final int participantId)
+    {
+        return Role.GATEWAY == directory.roleOf(participantId);
     }
 
     void onOldSession(final int participantId)

@@ -174,6 +174,7 @@ public final class Queries
             case EpochQueryDecoder.TEMPLATE_ID -> onEpochQuery();
             case InstrumentQueryDecoder.TEMPLATE_ID -> onInstrumentQuery(message.decode(new InstrumentQueryDecoder()));
             case AssetQueryDecoder.TEMPLATE_ID -> onAssetQuery(message.decode(new AssetQueryDecoder()));
+            case SymbolQueryDecoder.TEMPLATE_ID -> onSymbolQuery(message.decode(new SymbolQueryDecoder()).symbol());
             case ParticipantQueryDecoder.TEMPLATE_ID ->
                 onParticipantQuery(message.decode(new ParticipantQueryDecoder()));
             case DirectoryQueryDecoder.TEMPLATE_ID -> onDirectoryQuery(message.decode(new DirectoryQueryDecoder()));
@@ -511,6 +512,12 @@ public final class Queries
             venue.assets().symbols().encode(id, buffer, row + AssetReplyEncoder.AssetsEncoder.symbolEncodingOffset());
         }
         send(reply);
+    }
+
+    private void onSymbolQuery(final String symbol)
+    {
+        send(begin(new SymbolReplyEncoder()).instrumentId(venue.instruments().symbols().newestId(symbol))
+            .assetId(venue.assets().symbols().newestId(symbol)));
     }
 
     private void onParticipantQuery(final ParticipantQueryDecoder query)

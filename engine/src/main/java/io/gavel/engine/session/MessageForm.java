@@ -35,7 +35,7 @@ final class MessageForm
             new SelfQueryDecoder(), new TradingStateQueryDecoder(), new LimitQueryDecoder(), new GroupQueryDecoder(),
             new ApiKeyQueryDecoder(), new CalendarQueryDecoder(), new FeeQueryDecoder(), new EpochQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0, new DayRollQueryDecoder(), new FeeTableQueryDecoder());
-        add(ORDER_ENTRY, Kind.QUERY, 0, new WorthLimitQueryDecoder());
+        add(ORDER_ENTRY, Kind.QUERY, 0, new WorthLimitQueryDecoder(), new SymbolQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0, new ApiKeyLookupDecoder(), new DirectoryQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0, new StaffQueryDecoder(), new ProposalQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0, new CorporateActionQueryDecoder(), new ActionLogQueryDecoder());

@@ -61,7 +61,7 @@ public final class SessionReplies
         send(sessionId, resumeAck.encodedLength());
     }
 
-    /** A command was not executed, and used no sequence up; 0 is expected where the session has no connection. */
+    /** A command was not executed. Its sequence is used up if a later one is expected, and 0 is without a connection. */
     public void commandRejected(
         final long sessionId, final long clientSeq, final long expectedClientSeq, final RejectReason reason)
     {
@@ -72,9 +72,15 @@ public final class SessionReplies
         send(sessionId, commandReject.encodedLength());
     }
 
-    /** A command was executed before, and is in the window. */
+    /** A command has used its sequence up, and is in the window. */
     public void commandOutcome(final long sessionId, final long clientSeq, final OutcomeWindow outcomes)
     {
+        if (RejectReason.THROTTLED.value() == outcomes.reason(clientSeq))
+        {
+            // An outcome would tell the client that there is a report.
+            commandRejected(sessionId, clientSeq, outcomes.last() + 1, RejectReason.THROTTLED);
+            return;
+        }
         commandOutcome.wrapAndApplyHeader(buffer, 0, header)
             .clientSeq(clientSeq).resultId(outcomes.resultId(clientSeq)).eventSeq(outcomes.eventSeq(clientSeq))
             .reason(RejectReason.get(outcomes.reason(clientSeq)));

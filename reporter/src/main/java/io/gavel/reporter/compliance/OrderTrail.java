@@ -9,6 +9,7 @@ import io.gavel.reporter.report.Report;
 import io.gavel.reporter.report.Rows;
 import io.gavel.reporter.report.Selection;
 import io.gavel.schema.*;
+import io.gavel.schema.CommandsThrottledDecoder;
 import io.gavel.schema.OrderRefusedDecoder;
 import io.gavel.venue.OrderParties;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -90,6 +91,7 @@ public final class OrderTrail implements Report
         selection.events(new TypedEvents()
             .on(new ExecutionReportDecoder(), this::onReport)
             .on(new OrderRefusedDecoder(), this::onRefused)
+            .on(new CommandsThrottledDecoder(), this::onThrottled)
             .on(new OrderTermsDecoder(),
                 event -> termsBytes.putBytes(0, event.buffer(), event.offset(), termsBytes.capacity()))
             .on(new OrderAddedDecoder(), this::onAdded)
@@ -188,16 +190,34 @@ public final class OrderTrail implements Report
         newestNs = event.timeNs();
         flush();
         final int instrumentId = selection.catalog().instrumentIds(event.symbol()).stream().findAny().orElse(0);
-        final int ownerId = event.participantId();
-        if (isAsked(instrumentId, 0) && selection.includes(ownerId, 0, event.timeNs()))
+        if (isAsked(instrumentId, 0) && selection.includes(event.participantId(), 0, event.timeNs()))
         {
-            row = new TrailRow(event.timeNs(), event.eventSeq(), "REMO", steps.get(instrumentId)).refusal(event)
-                .set(Column.PARTICIPANT, selection.participant(ownerId, event.timeNs()))
-                .set(Column.LEI, selection.catalog().lei(ownerId, event.eventSeq(), event.timeNs()))
-                .set(Column.ENTERED_BY,
-                    selection.isForTrader() ? null : selection.participant(event.senderId(), event.timeNs()));
-            flush();
+            row = new TrailRow(event.timeNs(), event.eventSeq(), "REMO", steps.get(instrumentId)).refusal(event);
+            flushWithoutOrder(event.participantId(), event.senderId(), event.eventSeq());
         }
+    }
+
+    private void onThrottled(final CommandsThrottledDecoder event)
+    {
+        newestNs = event.timeNs();
+        flush();
+        if (isAsked(0, 0) && selection.includes(event.participantId(), 0, event.timeNs()))
+        {
+            row = new TrailRow(event.timeNs(), event.eventSeq(), "REMO", null)
+                .set(Column.REASON, RejectReason.THROTTLED).set(Column.TERMS, "commands=" + event.count());
+            flushWithoutOrder(event.participantId(), event.senderId(), event.eventSeq());
+        }
+    }
+
+    private void flushWithoutOrder(final int ownerId, final int senderId, final long eventSeq)
+    {
+        row.set(Column.PARTICIPANT, selection.participant(ownerId, newestNs))
+            .set(Column.LEI, selection.catalog().lei(ownerId, eventSeq, newestNs));
+        if (senderId != ownerId && !selection.isForTrader())
+        {
+            row.set(Column.ENTERED_BY, selection.participant(senderId, newestNs));
+        }
+        flush();
     }
 
     private void describe(final Order order, final long eventSeq, final long timeNs)

@@ -15,6 +15,7 @@ import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.RecordRefusalEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
+import io.gavel.schema.ThrottledCommandsEncoder;
 import io.gavel.schema.TradingPhase;
 import io.gavel.venue.Feature;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -76,6 +77,23 @@ class OrderTrailTest
                 REMO web NOPE x SELL 330.001 Refused by the gateway: no tick
                 """, ReportedLedger.lines(ledger.rows(Kind.ORDERS),
                 "event", "participant", "symbol", "cl_ord_id", "side", "price", "quantity", "reason"));
+        }
+    }
+
+    @Test
+    void shouldHaveACountOfTheCommandsThatWereThrottled() throws IOException
+    {
+        final ReportedVenue newest = new TradingFloor(Feature.THROTTLING.behaviour(), "ACME").venue;
+        final int looping = newest.addParticipant("looping", Role.TRADER);
+        final ThrottledCommandsEncoder held = new ThrottledCommandsEncoder()
+            .wrapAndApplyHeader(new UnsafeBuffer(new byte[64]), 0, new MessageHeaderEncoder());
+        held.ownersCount(1).next().participantId(looping).commands(1_000);
+        newest.command(looping, held);
+
+        try (ReportedLedger ledger = new ReportedLedger(newest, directory))
+        {
+            assertEquals("REMO looping THROTTLED commands=1000\n",
+                ReportedLedger.lines(ledger.rows(Kind.ORDERS), "event", "participant", "reason", "terms"));
         }
     }
 

@@ -164,6 +164,7 @@ public final class DrillCatalog
         HostDrills.replaceHost(),
         HostDrills.resize(),
         RegionLoss.drill(),
+        MemberFlood.drill(),
         PowerCut.drill(),
         Mixed.drill(),
         ElectionStates.drill(),

@@ -3,6 +3,7 @@ package io.gavel.ops.watch;
 import io.gavel.cluster.config.NodeHeap;
 import io.gavel.ops.capacity.NodeBound;
 import io.gavel.ops.capacity.NodeCapacity;
+import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,6 +27,7 @@ final class CapacityFindings
     static Stream<Verdict> warnings(final Sample sample)
     {
         return Stream.of(
+            floods(sample),
             leader(sample).filter(NodeCapacity::isTight).map(capacity -> new Verdict(Verdict.Level.WARNING,
                 "The venue is " + capacity.percent() + "% full, and refuses its heaviest participants first.",
                 List.of(capacity.causes()),
@@ -33,6 +35,24 @@ final class CapacityFindings
             leader(sample).flatMap(capacity -> capacity.nearBounds().stream()).map(CapacityFindings::bound),
             sample.nodes().stream().filter(Sample.Node::isReachable).flatMap(CapacityFindings::heap))
             .flatMap(found -> found);
+    }
+
+    private static Stream<Verdict> floods(final Sample sample)
+    {
+        return sample.nodes().stream().filter(node -> node.isReachable() && node.status().isLeader())
+            .map(node -> node.status().document().path("throttled"))
+            .filter(throttled -> !throttled.path("names").isEmpty()).map(CapacityFindings::flood);
+    }
+
+    private static Verdict flood(final JsonNode throttled)
+    {
+        final List<String> names = throttled.path("names").valueStream().map(JsonNode::asString).toList();
+        final int others = throttled.path("count").asInt() - names.size();
+
+        return new Verdict(Verdict.Level.WARNING,
+            "The venue throttles " + String.join(", ", names) + (others > 0 ? " and " + others + " more." : "."),
+            List.of("Too many of their messages were refused or changed nothing. Other members are not affected."),
+            "Ask the member to stop his program. ./gavel report orders shows why his orders were rejected.");
     }
 
     private static Verdict bound(final NodeBound bound)
