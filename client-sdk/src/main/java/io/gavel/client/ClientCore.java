@@ -22,6 +22,7 @@ import io.gavel.client.transport.Message;
 import io.gavel.client.transport.TlsTransport;
 import io.gavel.client.transport.Transport;
 import io.gavel.proof.PasswordLogon;
+import io.gavel.schema.SymbolReplyDecoder;
 import io.gavel.venue.AeronNeeds;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Feature;
@@ -109,6 +110,8 @@ final class ClientCore implements ShardCore
     private final VenueSession session;
     private final ClientAgent agent;
     private int participantId;
+    // As they were last fetched, for a hint at what was meant. Null before that.
+    private volatile List<String> assetSymbols;
     // Null where the transport needs no password.
     private PasswordLogon logon;
     private Function<char[], ScramSha256.Verifier> verifiers = ClientCore::saltedAtRandom;
@@ -130,8 +133,7 @@ final class ClientCore implements ShardCore
         {
             rawPool.add(new RawCommand(listeners, rawPool));
         }
-        final CommandRecovery recovery = new CommandRecovery(
-            journal, settings.recovery(), listeners, instruments);
+        final CommandRecovery recovery = new CommandRecovery(journal, settings, listeners, instruments);
         final CommandFlow commandFlow = new CommandFlow(commands, recovery, journal);
         session = new VenueSession(settings.connectionId(), transport, listeners, commandFlow,
             new ReportFlow(settings.lastReportSeq(), commandFlow, orderInstruments, listeners, journal),
@@ -452,13 +454,25 @@ final class ClientCore implements ShardCore
     /** Every instrument that is not delisted, asked of the venue. */
     List<Listing> instruments()
     {
+        checkThatAnswersCanCome();
+        return await(ask(Queries.listings())).stream().filter((each) -> !each.isDelisted())
+            .map(ListingStatus::listing).toList();
+    }
+
+    private void checkThatAnswersCanCome()
+    {
         if (Thread.currentThread() == agent.thread())
         {
             throw new IllegalStateException("instruments can't be asked for on the client's own thread, which is the " +
                 "one that would take the answer: ask on another thread, or before");
         }
-        return await(ask(Queries.listings())).stream().filter((each) -> !each.isDelisted())
-            .map(ListingStatus::listing).toList();
+    }
+
+    // Each page of a list goes through the venue's log, so a list is not fetched for a symbol that it would lack.
+    private boolean isUnlisted(final String symbol, final Function<SymbolReplyDecoder, Integer> id)
+    {
+        return session.behaviourVersion() >= Feature.SYMBOL_QUERIES.behaviour() &&
+            (!Symbols.isSymbol(symbol) || 0 == await(ask(Queries.idOf(symbol, id))));
     }
 
     /** The instrument, known or asked for. */
@@ -467,11 +481,15 @@ final class ClientCore implements ShardCore
         Listing instrument = instruments.get(OrderChecks.symbol(symbol));
         if (instrument == null)
         {
-            final List<Listing> listed = instruments();
+            checkThatAnswersCanCome();
+            if (!isUnlisted(symbol, SymbolReplyDecoder::instrumentId))
+            {
+                instruments();
+            }
             instrument = instruments.get(symbol);
             if (instrument == null)
             {
-                throw new UnknownSymbolException(symbol, listed.stream().map(Listing::symbol).toList());
+                throw new UnknownSymbolException(symbol, instruments.listedSymbols());
             }
         }
         return instrument;
@@ -483,11 +501,14 @@ final class ClientCore implements ShardCore
         Asset asset = instruments.asset(AdminChecks.symbol(symbol));
         if (asset == null)
         {
-            final List<Asset> listed = await(ask(Queries.assets()));
+            if (assetSymbols == null || !isUnlisted(symbol, SymbolReplyDecoder::assetId))
+            {
+                assetSymbols = await(ask(Queries.assets())).stream().map(Asset::symbol).toList();
+            }
             asset = instruments.asset(symbol);
             if (asset == null)
             {
-                throw new UnknownSymbolException(symbol, listed.stream().map(Asset::symbol).toList());
+                throw new UnknownSymbolException(symbol, assetSymbols);
             }
         }
         return asset;

@@ -612,7 +612,15 @@ public final class GavelClient implements AutoCloseable
     public CompletableFuture<Account> account(final long accountId)
     {
         return route.isSpread() ? route.router().reads().account(onBehalfOf, accountId) :
-            ask(Queries.account(accountId));
+            askForAll(Queries.account(accountId));
+    }
+
+    // A part must not pass for the whole.
+    private <T> CompletableFuture<T> askForAll(final Query<?, ?, T> query)
+    {
+        return !route.missesShards() ? ask(query) : CompletableFuture.failedFuture(new GavelException(
+            "the venue has shards, and this client sees only one: connect with allShards() for " + query +
+            ", or ask shard(0) of this client for its cluster's part"));
     }
 
     /** The accounts of this participant, of everybody for an operator; by ascending id. */
@@ -643,7 +651,7 @@ public final class GavelClient implements AutoCloseable
     public CompletableFuture<List<OpenOrder>> openOrders(final long accountId)
     {
         return route.isSpread() ? route.router().reads().openOrders(onBehalfOf, accountId) :
-            ask(Queries.openOrders(accountId));
+            askForAll(Queries.openOrders(accountId));
     }
 
     /** The parties of this participant's open orders that have any, by orderId. It reads as {@link #openOrders}. */
@@ -914,6 +922,7 @@ public final class GavelClient implements AutoCloseable
         private Path journal;
         private boolean isJournalForced;
         private Recovery recovery = Recovery.RESEND;
+        private Duration recoveryDeadline = Duration.ofSeconds(10);
         private RecoveredCommandListener recoveredCommandListener;
         private Consumer<VenueRestore> restoreListener;
         private boolean usesAllShards;
@@ -1172,6 +1181,17 @@ public final class GavelClient implements AutoCloseable
         }
 
         /**
+         * How old an order or a replace of an earlier process may be, and still be sent by {@link Recovery#RESEND}.
+         *
+         * @param deadline from the call that handed it in, by this machine's clock; default 10 seconds.
+         */
+        public Context recoveryDeadline(final Duration deadline)
+        {
+            recoveryDeadline = deadline;
+            return this;
+        }
+
+        /**
          * Told what became of the commands of an earlier process. A journal needs one.
          *
          * @param recoveredCommandListener called on the client's thread.
@@ -1197,9 +1217,10 @@ public final class GavelClient implements AutoCloseable
 
         /**
          * Uses all shards of a venue that has some, or gets them later: commands find their shard, funds follow orders,
-         * and balances are sums. Without this a client sees shard 0 alone. It has a thread, a journal and a sequence of
-         * reports for each shard, so {@code reportSeq}, {@code execId()} and {@code matchId} are unique only there. Its
-         * listeners are called one at a time.
+         * and balances are sums. Without this a client trades on shard 0 alone, and gives balances and open orders only
+         * through {@code shard(0)}. With it, the client has a thread, a journal and a sequence of reports for each
+         * shard, so {@code reportSeq}, {@code execId()} and {@code matchId} are unique only there. Its listeners are
+         * called one at a time.
          */
         public Context allShards()
         {
@@ -1269,7 +1290,7 @@ public final class GavelClient implements AutoCloseable
                 participant, password, connectionId, egressHost, aeronDirectory,
                 ipcDirectories, lastReportSeq, queueCapacity, backPressure, backPressureTimeout, connectTimeout,
                 idleMode, executionListener, rawListener, connectionListener, errorHandler,
-                journal, isJournalForced, recovery, recoveredCommandListener, restoreListener);
+                journal, isJournalForced, recovery, recoveryDeadline, recoveredCommandListener, restoreListener);
         }
     }
 

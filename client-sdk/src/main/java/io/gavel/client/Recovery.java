@@ -6,7 +6,10 @@ package io.gavel.client;
  */
 public enum Recovery
 {
-    /** They are sent now, in their order, before any new command. */
+    /**
+     * They are sent now, in their order, before any new command. Orders and replaces that are older than the {@link
+     * GavelClient.Context#recoveryDeadline} are withdrawn instead, with the reason {@code DEADLINE_PASSED}.
+     */
     RESEND,
 
     /** They are dropped, and told as {@link RecoveredCommand.Outcome#NOT_EXECUTED}. */

@@ -32,6 +32,12 @@ record Route(ClientCore core, Shards<ClientCore> router, int shardId)
         return router != null && router.cores().isSharded();
     }
 
+    /** Whether the venue has shards that the caller neither sees nor has chosen to leave out. */
+    boolean missesShards()
+    {
+        return router == null && shardId == Shards.ANY && core.session().hasShards();
+    }
+
     /** Whether events are counted in the one sequence of all shards. */
     boolean isMerged()
     {
@@ -43,7 +49,7 @@ record Route(ClientCore core, Shards<ClientCore> router, int shardId)
         AdminChecks.check(
             id == 0 || router != null, "shard " + id + " needs a client that was connected with allShards()");
 
-        return router == null ? this : new Route(router.cores().core(id), router, id);
+        return new Route(router == null ? core : router.cores().core(id), router, id);
     }
 
     <T extends Report> CommandFuture<T> submit(

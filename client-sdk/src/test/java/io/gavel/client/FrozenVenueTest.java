@@ -292,7 +292,8 @@ class FrozenVenueTest
     {
         final Outcomes outcomes = new Outcomes();
         try (GavelClient carol = GavelClient.connect(
-            context("carol").connectionId(CAROL_CONNECTION).journal(journal).recoveredCommandListener(outcomes)))
+            context("carol").connectionId(CAROL_CONNECTION).journal(journal).recoveredCommandListener(outcomes)
+            .recoveryDeadline(Duration.ofDays(36_500))))
         {
             assertEquals(CAROL_ID, carol.participantId());
             return get(outcomes.complete);

@@ -9,16 +9,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.client.RecoveredCommand.Outcome;
+import io.gavel.client.journal.JournalHeader;
 import io.gavel.client.journal.SessionJournal;
 import io.gavel.client.session.ClientSettings;
 import io.gavel.client.transport.Message;
 import io.gavel.engine.Limits;
 import io.gavel.schema.ExecType;
+import io.gavel.schema.OrderCancelRequestEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,6 +158,50 @@ class JournalRecoveryTest
         second.die();
         process().connected();
         assertEquals(List.of(3, 0), completed);
+    }
+
+    @Test
+    void shouldSendAnOldCancelButNoOldOrder()
+    {
+        final SimulatedClient first = process().connected();
+        first.now(buy(first, 100));
+        first.die();
+        final long minuteAgoMs = System.currentTimeMillis() - 60_000;
+        final NewOrder old = NewOrder.limit(SYMBOL, Side.BUY, 10, "9.00").account(account);
+        try (SessionJournal journal = SessionJournal.open(file, owner(new GavelClient.Context()
+            .members("127.0.0.1:9000").participant("p" + alice).password(new char[]{'x'}).conclude()), 1024, false))
+        {
+            journal.append(Message.bytes(old.encode(first.core().instrument(SYMBOL), () -> "101")), minuteAgoMs);
+            journal.append(
+                Message.bytes(Message.message(new OrderCancelRequestEncoder()).origClOrdId("100")), minuteAgoMs);
+        }
+
+        process().connected();
+
+        assertEquals(List.of("101 NEW_ORDER NOT_EXECUTED", "100 CANCEL EXECUTED"),
+            recovered.stream().map(JournalRecoveryTest::told).toList());
+        assertEquals(RejectReason.DEADLINE_PASSED, recovered.getFirst().rejectReason());
+        assertEquals(List.of(), openClOrdIds());
+    }
+
+    @Test
+    void shouldRefuseAJournalWhoseRecordsAPowerCutHasSetBack() throws IOException
+    {
+        final SimulatedClient first = process().connected();
+        buy(first, 100);
+        final byte[] onTheDisk = Files.readAllBytes(file);
+        first.transport().loseOut((message) -> true);
+        first.run();
+        first.die();
+        // Only the header's page was written back after the order had been sent.
+        System.arraycopy(Files.readAllBytes(file), 0, onTheDisk, 0, JournalHeader.LENGTH);
+        Files.write(file, onTheDisk);
+
+        final SimulatedClient second = process().connected();
+
+        assertTrue(refused(second).getMessage().contains("lacks command 1, which the venue has executed"));
+        assertEquals(List.of(), recovered);
+        assertEquals(List.of("100"), openClOrdIds());
     }
 
     @Test

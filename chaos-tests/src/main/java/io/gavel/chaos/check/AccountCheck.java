@@ -58,7 +58,8 @@ record AccountCheck(StreamModel model, Violations violations)
     void checkOpenOrders(final GavelClient broker) throws InterruptedException, ExecutionException, TimeoutException
     {
         final int participantId = broker.participantId();
-        final List<OpenOrder> asked = broker.openOrders(0).get(TIMEOUT_S, TimeUnit.SECONDS);
+        final List<OpenOrder> asked =
+            (broker.isSharded() ? broker : broker.shard(0)).openOrders(0).get(TIMEOUT_S, TimeUnit.SECONDS);
         final Map<Long, OrderLives.Life> expected = new HashMap<>(model.orders().open());
         expected.values().removeIf(life -> life.participantId != participantId);
         for (final OpenOrder order : asked)

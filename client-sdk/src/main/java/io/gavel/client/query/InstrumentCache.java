@@ -31,6 +31,7 @@ public final class InstrumentCache
     private final Map<String, Asset> assets = new ConcurrentHashMap<>();
 
     private final Map<Integer, Asset> assetsById = new ConcurrentHashMap<>();
+    private final Set<Integer> delistedIds = ConcurrentHashMap.newKeySet();
     private final Set<Integer> successorIds = ConcurrentHashMap.newKeySet();
 
     /** By instrumentId, with null for those that were skipped; a new array for each change. */
@@ -92,6 +93,13 @@ public final class InstrumentCache
     public List<Listing> known()
     {
         return known;
+    }
+
+    /** The symbols of those that were not delisted when they were last fetched. */
+    public List<String> listedSymbols()
+    {
+        return known.stream().filter((each) -> !delistedIds.contains(each.instrumentId())).map(Listing::symbol)
+            .toList();
     }
 
     private void publish(final Listing[] instruments)
@@ -193,6 +201,14 @@ public final class InstrumentCache
         for (final ListingStatus each : listed)
         {
             final Listing instrument = each.listing();
+            if (each.isDelisted())
+            {
+                delistedIds.add(instrument.instrumentId());
+            }
+            else
+            {
+                delistedIds.remove(instrument.instrumentId());
+            }
             if (each.successorId() == 0)
             {
                 bySymbol.put(instrument.symbol(), instrument);

@@ -171,6 +171,14 @@ public final class Queries
             List::copyOf);
     }
 
+    /** The id of what has a symbol, or 0. The function takes the instrument's or the asset's from the reply. */
+    public static Query<?, ?, Integer> idOf(final String symbol, final Function<SymbolReplyDecoder, Integer> id)
+    {
+        return single("the query for the symbol " + symbol,
+            (correlationId, after) -> message(new SymbolQueryEncoder()).correlationId(correlationId).symbol(symbol),
+            new SymbolReplyDecoder(), id);
+    }
+
     /** When days roll. */
     public static Query<?, ?, Optional<DayRoll>> dayRoll()
     {

@@ -40,6 +40,7 @@ public record ClientSettings(
     Path journal,
     boolean isJournalForced,
     Recovery recovery,
+    Duration recoveryDeadline,
     RecoveredCommandListener recoveredCommandListener,
     Consumer<VenueRestore> restoreListener)
 {
@@ -67,6 +68,7 @@ public record ClientSettings(
         check(backPressureTimeout != null && !backPressureTimeout.isNegative(),
             "backPressureTimeout must not be below zero");
         check(recovery != null, "recovery must not be null");
+        check(recoveryDeadline != null && recoveryDeadline.isPositive(), "recoveryDeadline must be above zero");
         check(journal == null || recoveredCommandListener != null, "a journal needs a recoveredCommandListener: " +
             "without one nobody would learn what became of the commands of a process that died");
         password = password.clone();

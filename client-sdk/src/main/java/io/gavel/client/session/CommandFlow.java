@@ -50,6 +50,7 @@ public final class CommandFlow
         if (!pending.isStarted())
         {
             pending.start(nextClientSeq);
+            recovery.onSkipped(nextClientSeq);
         }
         return recovery.align(pending, nextClientSeq);
     }
@@ -73,6 +74,7 @@ public final class CommandFlow
         {
             pending.skipTo(nextClientSeq);
             pending.advance();
+            recovery.onSkipped(nextClientSeq);
             if (journal != null)
             {
                 journal.nextClientSeq(nextClientSeq);
@@ -244,8 +246,9 @@ public final class CommandFlow
      *
      * @return true where its sequence was not used up, so that those after it have to be sent again under others.
      */
-    boolean onRefused(final long clientSeq, final long expectedClientSeq, final RejectReason reason)
+    boolean onRefused(final long clientSeq, final long expectedClientSeq, final RejectReason reason, final long nowNs)
     {
+        lastProgressNs = nowNs;
         final boolean isUsedUp = clientSeq > 0 && clientSeq < expectedClientSeq;
         final long seq = clientSeq > 0 ? clientSeq : expectedClientSeq;
         final Command command = pending.get(seq);
@@ -260,8 +263,7 @@ public final class CommandFlow
             journal.force();
         }
         command.fail(new CommandRejectedException("the venue did not take " + command + ": " + reason +
-            (reason == RejectReason.CLIENT_SEQ_TOO_OLD ?
-            "; it was executed, and what came of it is no longer known there" : ""), reason));
+            explanation(reason), reason));
         if (isUsedUp)
         {
             pending.remove(seq);
@@ -272,6 +274,16 @@ public final class CommandFlow
             withdraw(seq, command);
         }
         return !isUsedUp;
+    }
+
+    private static String explanation(final RejectReason reason)
+    {
+        return switch (reason)
+        {
+            case CLIENT_SEQ_TOO_OLD -> "; it was executed, and what came of it is no longer known there";
+            case THROTTLED -> "; too many of your commands were refused or changed nothing, so stop repeating them";
+            default -> "";
+        };
     }
 
     private void withdraw(final long seq, final Command command)

@@ -9,6 +9,8 @@ import io.gavel.client.Report;
 import io.gavel.client.journal.JournalWord;
 import io.gavel.client.journal.SessionJournal;
 import io.gavel.client.query.InstrumentCache;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,12 +22,15 @@ public final class CommandRecovery
 {
     private final SessionJournal journal;
     private final Recovery policy;
+    private final Duration deadline;
     private final Listeners listeners;
     private final InstrumentCache instruments;
     private final RestoreGuard guard;
     private final ArrayDeque<Command> waiting = new ArrayDeque<>();
     private final List<JournalledCommand> withdrawn = new ArrayList<>();
     private long answeredTo;
+    // The first command that the journal has numbered, has no answer to, and lacks. A killed process leaves none.
+    private long firstLostSeq = Long.MAX_VALUE;
     private boolean isAligned;
     private boolean isLive;
     private int open;
@@ -34,12 +39,13 @@ public final class CommandRecovery
 
     public CommandRecovery(
         final SessionJournal journal,
-        final Recovery policy,
+        final ClientSettings settings,
         final Listeners listeners,
         final InstrumentCache instruments)
     {
         this.journal = journal;
-        this.policy = policy;
+        policy = settings.recovery();
+        deadline = settings.recoveryDeadline();
         this.listeners = listeners;
         this.instruments = instruments;
         guard = new RestoreGuard(instruments);
@@ -76,6 +82,14 @@ public final class CommandRecovery
         {
             begin(pending, journal.nextClientSeq());
         }
+        if (pending.isStarted() && journal.answeredTo() != JournalWord.NONE)
+        {
+            firstLostSeq = answeredTo + 1;
+            while (pending.get(firstLostSeq) != null)
+            {
+                firstLostSeq++;
+            }
+        }
     }
 
     private static void begin(final PendingCommands pending, final long seq)
@@ -110,22 +124,43 @@ public final class CommandRecovery
             return usedWithoutJournal("the venue expects command " + nextClientSeq + ", and the newest of the " +
                 "journal is " + (pending.nextSeq() - 1));
         }
+        if (firstLostSeq < nextClientSeq)
+        {
+            // A record that has lost its number would be sent a second time.
+            return new JournalException(journal + " lacks command " + firstLostSeq + ", which the venue has " +
+                "executed: a power cut may have cut the file short. Nothing was sent. Look at the open orders and " +
+                "the executions, then begin a new journal");
+        }
         unsequence(pending, nextClientSeq);
         final List<JournalledCommand> rest = new ArrayList<>();
         waiting.forEach((command) -> rest.add((JournalledCommand)command));
         rest.sort(Comparator.comparingLong(Command::journalPosition));
         waiting.clear();
         isAligned = true;
-        if (policy == Recovery.RESEND)
+        final Instant now = Instant.now();
+        for (final JournalledCommand command : rest)
         {
-            waiting.addAll(rest);
-        }
-        else
-        {
-            withdrawn.addAll(rest);
+            if (policy == Recovery.RESEND && !command.expireIfOlderThan(deadline, now))
+            {
+                waiting.add(command);
+            }
+            else
+            {
+                withdrawn.add(command);
+            }
         }
         tellWithdrawn();
         return null;
+    }
+
+    /** The venue has executed the commands before this one, and the journal need not account for them. */
+    void onSkipped(final long nextClientSeq)
+    {
+        firstLostSeq = Long.MAX_VALUE;
+        if (journal != null)
+        {
+            journal.answeredTo(nextClientSeq - 1);
+        }
     }
 
     /** A restore has lost the commands from this one on. Those that have no answer are numbered anew. */

@@ -1,5 +1,6 @@
 package io.gavel.client.session;
 
+import io.gavel.client.CommandKind;
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.ExecutionReport;
 import io.gavel.venue.Listing;
@@ -10,6 +11,7 @@ import io.gavel.client.journal.JournalWord;
 import io.gavel.client.journal.SessionJournal;
 import io.gavel.client.query.InstrumentCache;
 import io.gavel.schema.RejectReason;
+import java.time.Duration;
 import java.time.Instant;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -20,6 +22,7 @@ final class JournalledCommand extends Command
     private final CommandRecovery recovery;
     private final InstrumentCache instruments;
     private long clientSeq;
+    private RejectReason withdrawalReason = RejectReason.NONE;
 
     JournalledCommand(
         final SessionJournal.Entry entry, final CommandRecovery recovery, final InstrumentCache instruments)
@@ -58,11 +61,21 @@ final class JournalledCommand extends Command
             report.rejectReason(), report);
     }
 
+    /** Whether it is an order or a replace that is too old to be sent. To cancel or to stop is never too late. */
+    boolean expireIfOlderThan(final Duration deadline, final Instant now)
+    {
+        final boolean mayTrade = commandKind() == CommandKind.NEW_ORDER || commandKind() == CommandKind.REPLACE;
+        // After a reboot, the clock may be behind.
+        final boolean isLate = mayTrade && Duration.between(handedIn, now).abs().compareTo(deadline) > 0;
+        withdrawalReason = isLate ? RejectReason.DEADLINE_PASSED : RejectReason.NONE;
+        return isLate;
+    }
+
     /** The venue has not executed it, and it is not sent again. */
     void withdraw()
     {
         clientSeq = 0;
-        resolved(orderId(), Outcome.NOT_EXECUTED, RejectReason.NONE, null);
+        resolved(orderId(), Outcome.NOT_EXECUTED, withdrawalReason, null);
     }
 
     /** Where the conversation ends it stays in the journal, and the next process resolves it. */

@@ -212,7 +212,7 @@ public final class MessageAdapter
                 FeeReplyDecoder.TEMPLATE_ID, EpochReplyDecoder.TEMPLATE_ID, ShardMapReplyDecoder.TEMPLATE_ID,
                 ShardStatusReplyDecoder.TEMPLATE_ID, CopyReplyDecoder.TEMPLATE_ID, ShardResultDecoder.TEMPLATE_ID,
                 FundsReplyDecoder.TEMPLATE_ID, MergeReplyDecoder.TEMPLATE_ID, TotalsReplyDecoder.TEMPLATE_ID,
-                StaffReplyDecoder.TEMPLATE_ID, ProposalReplyDecoder.TEMPLATE_ID,
+                StaffReplyDecoder.TEMPLATE_ID, ProposalReplyDecoder.TEMPLATE_ID, SymbolReplyDecoder.TEMPLATE_ID,
                 PaymentReplyDecoder.TEMPLATE_ID, FundingTermsReplyDecoder.TEMPLATE_ID, FeeTierReplyDecoder.TEMPLATE_ID,
                 DestinationReplyDecoder.TEMPLATE_ID, VolumeReplyDecoder.TEMPLATE_ID, DebtReplyDecoder.TEMPLATE_ID ->
                 queries.onReply(buffer, offset, length);

@@ -69,7 +69,7 @@ public final class VenueSession implements TransportListener
     private volatile boolean isOpen;
     // Null unless the client uses all shards.
     private Runnable shardsListener;
-    private boolean hasHeardOfShards;
+    private volatile boolean hasHeardOfShards;
     // Null unless it waits for the instruments.
     private Restore restore;
 
@@ -117,6 +117,12 @@ public final class VenueSession implements TransportListener
         {
             shardsListener.run();
         }
+    }
+
+    /** Whether the venue has said that it has shards. Any thread. */
+    public boolean hasShards()
+    {
+        return hasHeardOfShards;
     }
 
     /** Whether it has a session with the venue now. Any thread. */
@@ -607,7 +613,7 @@ public final class VenueSession implements TransportListener
         {
             // While not live it is of a command from before the resume, and is sent again after it.
             if (reason == RejectReason.CLIENT_SEQ_GAP || reason == RejectReason.NOT_RESUMED ||
-                commands.onRefused(clientSeq, expectedClientSeq, reason))
+                commands.onRefused(clientSeq, expectedClientSeq, reason, nowNs))
             {
                 beginResume(nowNs);
             }

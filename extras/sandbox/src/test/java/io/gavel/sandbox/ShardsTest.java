@@ -58,6 +58,19 @@ class ShardsTest extends TwoTradersOnShards
     }
 
     @Test
+    void shouldShowNoPartAsTheWholeToAClientOfOneShard()
+    {
+        buy("BBB", 100);
+        try (GavelClient plain = GavelClient.connect(venue.context("buyer").connectionId(5)))
+        {
+            assertTrue(assertThrows(CompletionException.class, () -> plain.account(buyerAccount).join()).getMessage()
+                .contains("connect with allShards()"));
+            assertThrows(CompletionException.class, () -> plain.openOrders(0).join());
+            assertEquals(List.of(), await(plain.shard(0).openOrders(0)));
+        }
+    }
+
+    @Test
     void shouldFundMarketBuysAndReplaces()
     {
         sell("BBB", 50);
