@@ -195,7 +195,8 @@ final class MarketEventText
                 e.wrapAndApplyHeader(buffer, offset, header);
                 yield e.eventSeq() + " LimitSet " +
                     e.scope() + " " + e.ownerId() + " i" + e.instrumentId() + " " + e.limitType() + " " +
-                    e.value() + (0 == e.burst() ? "" : " burst=" + e.burst());
+                    e.value() + (0 == e.burst() ? "" : " burst=" + e.burst()) +
+                    (e.assetId() > 0 ? " asset=" + e.assetId() : "");
             }
             case KillSwitchSetDecoder.TEMPLATE_ID ->
             {

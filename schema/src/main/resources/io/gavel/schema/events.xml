@@ -361,6 +361,7 @@
         <field name="burst" id="6" type="int32"/>
         <field name="scope" id="7" type="Scope"/>
         <field name="limitType" id="8" type="LimitType"/>
+        <field name="assetId" id="9" type="int32" sinceVersion="24" description="of a notional for each instrument of this quote asset; else 0"/>
     </sbe:message>
     <sbe:message name="WorthLimitSet" id="112" sinceVersion="21" description="Private">
         <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>

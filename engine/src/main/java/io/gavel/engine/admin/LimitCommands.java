@@ -84,7 +84,7 @@ final class LimitCommands
     {
         venue.worthLimits(scope).table.set(ownerId, target, type, value, burst);
         events.begin(new LimitSetEncoder()).value(value).ownerId(ownerId).burst(burst).scope(scope).limitType(type)
-            .instrumentId(LimitTable.instrumentIdOf(target));
+            .instrumentId(LimitTable.instrumentIdOf(target)).assetId(LimitTable.assetIdOf(target));
     }
 
     private static int assetIdOf(final SetLimitDecoder command)
