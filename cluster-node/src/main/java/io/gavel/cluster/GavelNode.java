@@ -195,6 +195,7 @@ public final class GavelNode implements AutoCloseable
         status.retention(retention);
         status.machine(machine);
         upgrade = new NodeUpgrade(context, build.behaviourVersionMax(), figures, strictness, credentials, errors);
+        status.upgrade(upgrade);
         status.network(host, contexts::stalledHosts);
         status.logInDoubt(powerCuts::isInDoubt);
         retention.timeSnapshotsBy(contexts.logClock()::timeMs);

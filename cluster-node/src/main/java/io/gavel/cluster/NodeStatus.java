@@ -59,6 +59,7 @@ final class NodeStatus implements AutoCloseable
     private BooleanSupplier logInDoubt;
     private NodeHost host;
     private MachineWatch machine;
+    private NodeUpgrade upgrade;
     private Supplier<List<String>> stalledHosts;
 
     NodeStatus(
@@ -108,6 +109,12 @@ final class NodeStatus implements AutoCloseable
     void machine(final MachineWatch watch)
     {
         machine = watch;
+    }
+
+    /** Once, before anybody asks. */
+    void upgrade(final NodeUpgrade ofNode)
+    {
+        upgrade = ofNode;
     }
 
     boolean hasBuffers()
@@ -186,6 +193,7 @@ final class NodeStatus implements AutoCloseable
             .put("build", build.id())
             .put("behaviourVersion", figures.behaviourVersion())
             .put("behaviourVersionMax", build.behaviourVersionMax())
+            .put("activationWaitsFor", upgrade.waitsFor())
             .put("durability", context.sizes().durability().text());
         appendCondition(json);
         figures.snapshotTimes().appendTo(json);
