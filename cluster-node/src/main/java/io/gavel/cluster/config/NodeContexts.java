@@ -39,7 +39,6 @@ import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.cluster.metrics.Hops;
 import io.gavel.cluster.throttle.Budgets;
-import io.gavel.engine.Behaviour;
 import io.gavel.names.DriverNames;
 import io.gavel.packet.Packets;
 import io.gavel.packet.Stalls;

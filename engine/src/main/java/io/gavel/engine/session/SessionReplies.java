@@ -61,7 +61,7 @@ public final class SessionReplies
         send(sessionId, resumeAck.encodedLength());
     }
 
-    /** A command was not executed. Its sequence is used up if a later one is expected, and 0 is without a connection. */
+    /** A command was not executed. Its sequence is used up if a later one is expected. 0 means no connection. */
     public void commandRejected(
         final long sessionId, final long clientSeq, final long expectedClientSeq, final RejectReason reason)
     {
