@@ -20,6 +20,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -50,6 +51,14 @@ class SessionJournalTest
     private SessionJournal open()
     {
         return SessionJournal.open(file, OWNER, 1024, false);
+    }
+
+    @Test
+    void shouldBeReadableByItsOwnerAlone() throws IOException
+    {
+        open().close();
+
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     }
 
     private static UnsafeBuffer cancel(final long orderId)

@@ -59,7 +59,6 @@ class FloodAtTheGatewayTest
             final long logged = venue.cluster().statusLong(0, "commands") - before;
             final long seconds = 2 + Duration.ofNanos(System.nanoTime() - startNs).toSeconds();
             assertTrue(logged < 300 * seconds, logged + " messages in " + seconds + " s");
-            System.out.println("XX " + logged + " in " + seconds);
 
             final AtomicBoolean isOver = new AtomicBoolean();
             final CompletableFuture<Void> loop = CompletableFuture.runAsync(() -> floodUntil(isOver, broker));

@@ -1,5 +1,7 @@
 package io.gavel.client.journal;
 
+import static java.nio.file.attribute.PosixFilePermissions.asFileAttribute;
+
 import io.gavel.client.JournalException;
 import java.io.IOException;
 import java.nio.MappedByteBuffer;
@@ -9,6 +11,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.BufferUtil;
@@ -80,8 +83,15 @@ public final class JournalFile implements AutoCloseable
     {
         try
         {
-            Files.createFile(path);
-            syncDirectoryOf(path);
+            if (path.getFileSystem().supportedFileAttributeViews().contains("posix"))
+            {
+                Files.createFile(path, asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                syncDirectoryOf(path);
+            }
+            else
+            {
+                Files.createFile(path);
+            }
         }
         catch (final FileAlreadyExistsException e)
         {
@@ -95,12 +105,9 @@ public final class JournalFile implements AutoCloseable
     // A power cut could otherwise lose the whole file, however often that was synced. Windows can't open a directory.
     private static void syncDirectoryOf(final Path path) throws IOException
     {
-        if (path.getFileSystem().supportedFileAttributeViews().contains("posix"))
+        try (FileChannel directory = FileChannel.open(path.toAbsolutePath().getParent()))
         {
-            try (FileChannel directory = FileChannel.open(path.toAbsolutePath().getParent()))
-            {
-                directory.force(true);
-            }
+            directory.force(true);
         }
     }
 
