@@ -37,9 +37,10 @@ class RulesDocumentTest
     private static final Path SCRIPTS = Path.of("src/test/resources/golden");
 
     // They need more orders, levels, rows or shards than a script can have; BoundsTest and its like show them.
+    // Only a leader throttles, which ThrottlingTest shows.
     private static final Set<String> WITHOUT_SCRIPT = Set.of(
         "ORDERS_FULL", "PRICE_LEVELS_FULL", "TOO_MANY_OPEN_ORDERS", "CL_ORD_IDS_FULL", "NO_ROOM",
-        "DISK_FULL", "INVALID_CAPACITY", "NEEDS_FUNDS", "WRONG_SHARD", "INVALID_SHARD");
+        "DISK_FULL", "INVALID_CAPACITY", "NEEDS_FUNDS", "WRONG_SHARD", "INVALID_SHARD", "THROTTLED");
 
     private static final List<String> PAGES = new ArrayList<>();
 

@@ -46,7 +46,7 @@ class FrozenMessagesTest
         "REFERENCE_REUSED", "NO_WITHDRAWAL_RIGHT", "UNKNOWN_DESTINATION", "DESTINATION_TOO_NEW", "BELOW_MINIMUM",
         "WITHDRAWAL_DAY_LIMIT", "CUSTODIAN_DAY_LIMIT", "UNKNOWN_PAYMENT", "WRONG_PAYMENT_STATUS", "NOT_RECONCILED",
         "DEPOSIT_BEFORE_SPLIT", "INVALID_FEE_TIERS",
-        "INVALID_PARTIES", "PARTIES_REQUIRED", "INVALID_LEI");
+        "INVALID_PARTIES", "PARTIES_REQUIRED", "INVALID_LEI", "THROTTLED");
     private static final Path FOLDER = Path.of("src/test/resources/frozen/v1");
     private static final int LATER_BYTES = 8;
     private static final int NEWEST = NewOrderSingleEncoder.SCHEMA_VERSION;

@@ -30,6 +30,7 @@ class ComparisonTest
         "DropProposal", "the same",
         "OpenVenue", "it needs a restore, which is of one shard alone: see ClosedRestoreTest",
         "EndRestoreReview", "the same",
+        "ThrottledCommands", "the leader puts it in the place of other commands: see FloodTest",
         "CommandBatch", "the leader makes it of other commands");
     private static final Map<String, String> NEVER_ACCEPTED = Map.of(
         "ActivateBehaviour", "the venues have the newest behaviour: see ShardUpgradeTest",

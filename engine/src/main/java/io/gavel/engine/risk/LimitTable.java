@@ -245,10 +245,21 @@ public final class LimitTable
     public int[] assetIds(final int ownerId, final LimitType type)
     {
         final Owner owner = owner(ownerId);
+        if (null == owner)
+        {
+            return new int[0];
+        }
+        final int[] assetIds = new int[owner.instruments.length];
+        int count = 0;
+        for (final int target : owner.instruments)
+        {
+            if (target < 0 && NONE != owner.get(target)[type.value()])
+            {
+                assetIds[count++] = assetIdOf(target);
+            }
+        }
 
-        return null == owner ? new int[0] : Arrays.stream(owner.instruments)
-            .filter((target) -> target < 0 && NONE != owner.get(target)[type.value()]).map(LimitTable::assetIdOf)
-            .toArray();
+        return Arrays.copyOf(assetIds, count);
     }
 
     /** Whether anybody has a notional for each instrument that names no asset. It looks at every owner. */

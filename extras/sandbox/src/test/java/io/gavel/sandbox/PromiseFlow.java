@@ -12,6 +12,7 @@ import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.schema.WorthType;
+import io.gavel.venue.Feature;
 import io.gavel.venue.LimitKind;
 
 import java.math.BigDecimal;
@@ -207,7 +208,9 @@ final class PromiseFlow
     private void limit(final LimitType type, final long value)
     {
         final RiskLimit limit = RiskLimit.of(Scope.PARTICIPANT, trader.participantId(), type, value);
-        done(operator.risk().setLimit(LimitKind.of(type).isInMoney() ? limit.in("USD") : limit));
+        final boolean namesAsset = LimitKind.of(type).isInMoney() &&
+            trader.client().behaviourVersion() >= Feature.LIMIT_CURRENCIES.behaviour();
+        done(operator.risk().setLimit(namesAsset ? limit.in("USD") : limit));
     }
 
     private String symbol()

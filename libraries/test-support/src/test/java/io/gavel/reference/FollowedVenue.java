@@ -134,16 +134,17 @@ final class FollowedVenue
         shown.computeIfPresent(id, (key, before) -> before > lots ? before - lots : null);
     }
 
-    // What the best of all prices would trade, whether an order has that price or not.
+    // What the best of all prices within the static band would trade, whether an order has that price or not.
     private long executable()
     {
-        final List<ReferenceVenue.Resting> bids = venue.book(Side.BUY);
-        final List<ReferenceVenue.Resting> asks = venue.book(Side.SELL);
-        return Stream.concat(bids.stream(), asks.stream())
+        final List<ReferenceAuction.Order> orders = venue.auctionOrders();
+        final List<ReferenceAuction.Order> bids = orders.stream().filter(order -> Side.BUY == order.side()).toList();
+        final List<ReferenceAuction.Order> asks = orders.stream().filter(order -> Side.SELL == order.side()).toList();
+        return orders.stream()
             .flatMapToLong(order -> LongStream.rangeClosed(order.price() - 1, order.price() + 1))
             .map(price -> Math.min(
-                bids.stream().filter(bid -> bid.price() >= price).mapToLong(ReferenceVenue.Resting::open).sum(),
-                asks.stream().filter(ask -> ask.price() <= price).mapToLong(ReferenceVenue.Resting::open).sum()))
+                bids.stream().filter(bid -> bid.price() >= price).mapToLong(ReferenceAuction.Order::lots).sum(),
+                asks.stream().filter(ask -> ask.price() <= price).mapToLong(ReferenceAuction.Order::lots).sum()))
             .max().orElse(0);
     }
 

@@ -139,7 +139,7 @@ public final class Examples
         account debts
         account settle 5 USD --why "reversed deposit"
         account settle 5 USD --from 1 --why "the venue bears the loss"
-        funding set USD --custodian bank --approval-above 10000 --custodian-day-limit 1000000 --why "new bank"
+        funding set USD --custodian bank --approval-above 10000 --custodian-day-limit 1000000 --why new
         funding set USD --custodian none --why "the bank is down"
         funding terms
         funding list

@@ -114,7 +114,7 @@ class WorthLimitToolsTest
     @ParameterizedTest
     @CsvSource({"MAX_DAY_WORTH, GBP, 1, there is no asset GBP", "MAX_DAY_WORTH, EUR, -1, expected 0 to",
         "MAX_DAY_WORTH, EUR, 50000000000000000, expected 0 to", "MAX_OPEN_WORTH, EUR, 0.001, 0.001",
-        "MAX_DAY_LOTS, EUR, 1, only MAX_DAY_WORTH"})
+        "MAX_DAY_LOTS, EUR, 1, only the NOTIONAL and WORTH limits"})
     void shouldNameAMistake(final String type, final String asset, final String value, final String cause)
         throws Exception
     {

@@ -242,7 +242,7 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
         final LimitValue given = isImplied ? new LimitValue(BigDecimal.ONE, entry.text("asset")) : LimitValue.of(entry);
         if (given.asset() != null && !RiskChanges.isNotional(type))
         {
-            throw entry.mistake("asset", "only MAX_DAY_WORTH, MAX_OPEN_WORTH and the two notionals have an asset");
+            throw entry.mistake("asset", "only the NOTIONAL and WORTH limits have an asset");
         }
         final String symbol = entry.text("symbol");
         if (symbol != null && (type == LimitType.MAX_OPEN_ORDERS || type == LimitType.ORDER_RATE))
