@@ -208,9 +208,18 @@ final class PromiseFlow
     private void limit(final LimitType type, final long value)
     {
         final RiskLimit limit = RiskLimit.of(Scope.PARTICIPANT, trader.participantId(), type, value);
-        final boolean namesAsset = LimitKind.of(type).isInMoney() &&
-            trader.client().behaviourVersion() >= Feature.LIMIT_CURRENCIES.behaviour();
-        done(operator.risk().setLimit(namesAsset ? limit.in("USD") : limit));
+        if (!LimitKind.of(type).isInMoney())
+        {
+            done(operator.risk().setLimit(limit));
+        }
+        else if (trader.client().behaviourVersion() >= Feature.LIMIT_CURRENCIES.behaviour())
+        {
+            done(operator.risk().setLimit(limit.in("USD")));
+        }
+        else
+        {
+            ZONES.keySet().forEach(symbol -> done(operator.risk().setLimit(limit.on(symbol))));
+        }
     }
 
     private String symbol()

@@ -103,8 +103,8 @@ class DaysWorkTest extends ConsoleFixture
         click("Review");
         confirm("our bank", "add bank");
         click("Set funding terms");
-        Map.of("Asset", "USD", "Custodian", "bank", "Fee of", "1", "Approval above", "500", "New destinations", "0s")
-            .forEach(ConsoleFixture::fill);
+        Map.of("Asset", "USD", "Custodian", "bank", "Fee of", "1", "Approval above", "500", "New destinations", "0s",
+            "The custodian", "1000000", "New custodian", "yes").forEach(ConsoleFixture::fill);
         pictures("terms");
         click("Review");
         confirm("new bank", "terms of USD");
