@@ -51,6 +51,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -97,8 +98,8 @@ public final class NodeContexts
     private Function<UdpChannelTransport, BooleanSupplier> ingressGates = (port) -> () -> false;
     private Runnable onIngressPacket = () -> {};
     private Budgets budgets = new Budgets();
-    // Made by the consensus module, before its thread starts.
-    private IngressGuard ingress;
+    // The consensus module makes one for UDP and one for shared memory, before its thread starts.
+    private final List<IngressGuard> ingressGuards = new ArrayList<>();
     private Supplier<IdleStrategy> archiveIdle;
     private Supplier<IdleStrategy> consensusIdle;
     private Supplier<IdleStrategy> serviceIdle;
@@ -191,17 +192,28 @@ public final class NodeContexts
         consensus.authorisationServiceSupplier(() -> withProofs(backupsOnly(credentials)));
         final BooleanSupplier takesIngress = () -> takesIngress(consensus);
         consensus.idleStrategySupplier(BetweenCycles.of(AfterWork.of(consensusIdle, hops::onConsensusCycle),
-            () -> null == ingress ? 0 : ingress.logThrottledCommands(takesIngress)));
+            () -> logThrottledCommands(takesIngress)));
         final LongSupplier ledTermId = () -> Cluster.Role.LEADER.code() == consensus.clusterNodeRoleCounter().get() ?
             consensus.leadershipTermIdCounter().get() : -1;
         final IpcLimits ipc =
             new IpcLimits(BoundedEndpoint.termLengthMax(context), context.sizes().egressTermLength());
         return ConsensusModulePatch.launchGuarded((module) ->
         {
-            ingress = new IngressGuard(module, authenticator, ledTermId, notices, behaviour).admitting(ipc)
-                .throttling(budgets, System::nanoTime);
-            return ingress;
+            ingressGuards.add(new IngressGuard(module, authenticator, ledTermId, notices, behaviour).admitting(ipc)
+                .throttling(budgets, System::nanoTime));
+            return ingressGuards.getLast();
         }, () -> ClusteredMediaDriver.launch(driver, archive, consensus));
+    }
+
+    private int logThrottledCommands(final BooleanSupplier takesIngress)
+    {
+        int logged = 0;
+        for (int i = 0; i < ingressGuards.size(); i++)
+        {
+            logged += ingressGuards.get(i).logThrottledCommands(takesIngress);
+        }
+
+        return logged;
     }
 
     // As the module itself decides whether to read the ingress. It does not during a snapshot or an election.
