@@ -311,7 +311,7 @@ class FrozenVenueTest
 
     private static BigDecimal shares(final GavelClient client, final long accountId)
     {
-        return get(client.account(accountId)).balance(SYMBOL).balance();
+        return get(client.shard(0).account(accountId)).balance(SYMBOL).balance();
     }
 
     private static String terms(final OpenOrder order)
@@ -327,13 +327,13 @@ class FrozenVenueTest
         for (final AccountSummary summary : get(operator.accounts()))
         {
             final long id = summary.accountId();
-            final Account account = get(operator.account(id));
+            final Account account = get(operator.shard(0).account(id));
             lines.add(line(id, "account", account.participantId(), account.status(), account.isKilled()));
             for (final Account.Balance balance : account.balances())
             {
                 lines.add(line(id, "balance", balance.asset().symbol(), balance.balance(), balance.held()));
             }
-            for (final OpenOrder order : get(operator.openOrders(id)))
+            for (final OpenOrder order : get(operator.shard(0).openOrders(id)))
             {
                 lines.add(line(id, "order", order.symbol(), order.orderId(), order.clOrdId(), order.side(),
                     order.ordType(), order.timeInForce(), order.priceTicks(), order.orderQtyLots(), order.cumQtyLots(),

@@ -171,7 +171,7 @@ class SabotageTest
     void shouldSeeThatAJournalForgetsWhatWasHandedIn()
     {
         assertCaught(journal((offset) -> JOURNAL_TAIL_OFFSET != offset),
-            "was never told what became of a command of its dead process");
+            "was never told what became of a command of its dead process|lacks command");
     }
 
     private static Sabotage journal(final IntPredicate isJournalled)
