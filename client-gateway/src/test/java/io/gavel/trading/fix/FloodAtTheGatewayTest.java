@@ -61,16 +61,22 @@ class FloodAtTheGatewayTest
             assertTrue(logged < 300 * seconds, logged + " messages in " + seconds + " s");
 
             final AtomicBoolean isOver = new AtomicBoolean();
-            final CompletableFuture<Void> loop = CompletableFuture.runAsync(() -> floodUntil(isOver, broker));
+            // Not in the common pool, whose one thread on a small machine the HTTP client needs.
+            final CompletableFuture<Void> loop =
+                CompletableFuture.runAsync(() -> floodUntil(isOver, broker), Thread.ofPlatform().daemon()::start);
             final Answer refusal = Awaitility.await().until(
-                () -> member.v1("POST", "/v1/order", order("large", 900_000_000)), answer -> 429 == answer.status());
+                () -> member.v1("POST", "/v1/order", order("large" + System.nanoTime(), 900_000_000)),
+                answer -> 429 == answer.status());
             assertTrue(refusal.body().toString().contains("THROTTLED"), refusal::toString);
             for (int i = 0; i < 5; i++)
             {
-                assertEquals(orderId, ok(member.v1("POST", "/v1/order", order("first", 1))).get("orderId").asString());
+                // His own flood may have taken all of his places for questions, and then he is told to ask again.
+                final Answer repeat = Awaitility.await().until(
+                    () -> member.v1("POST", "/v1/order", order("first", 1)), answer -> 503 != answer.status());
+                assertEquals(orderId, ok(repeat).get("orderId").asString());
                 ok(other.v1("POST", "/v1/order", order("other" + i, 1)));
             }
-            assertEquals("CANCELED", member.v1("DELETE", "/v1/order?orderId=" + orderId, "").text("ordStatus"));
+            assertEquals("CANCELED", member.v1("DELETE", "/v1/order/" + orderId, "").text("ordStatus"));
             isOver.set(true);
             loop.join();
         }
