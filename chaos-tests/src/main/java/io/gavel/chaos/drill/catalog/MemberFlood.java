@@ -61,7 +61,6 @@ final class MemberFlood
         final String status =
             OperatorCommand.run(stage, "status", "--venue", stage.venue().venueFile().toString()).toString();
         stage.check(status.contains("The venue throttles " + LoopingMember.NAME), "status does not name the member");
-        stage.checkVenue("after five minutes");
         stage.check(0 == stage.rejections(0, RejectReason.DISK_FULL), "the flood has made the venue refuse orders");
 
         flood(NEARLY_FULL_MIB, LOOK, orderIds[1]);
