@@ -9,7 +9,7 @@ public enum DiskRoom
     /** The venue refuses new orders. */
     NEARLY_FULL(10, 1_000),
     /** What is left is for cancels and for staff. */
-    RESERVE(0, 60_000);
+    RESERVE(0, 3_000);
 
     /** Useless messages that a participant may send in each group, once he has used his burst up. */
     final int messagesPerSecond;
