@@ -182,6 +182,7 @@ public final class DrillStage
         if (!holds)
         {
             failedChecks.add(sentence);
+            progress("a check has failed: " + sentence);
         }
     }
 

@@ -3,6 +3,7 @@ package io.gavel.chaos.drill.catalog;
 import io.gavel.chaos.drill.Drill;
 import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.fault.SmallDisk;
+import io.gavel.chaos.load.GatewayTrader;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.gateway.alerts.Users;
 import io.gavel.ops.cli.Output;
@@ -43,6 +44,7 @@ final class EveryDisk
     // A keeper waits up to a minute before it starts a process again.
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final long POLL_MS = 1_000;
+    private static final int ANSWERS_OF_EACH = 10;
     private static final String USER = "ann";
 
     private final DrillStage stage;
@@ -84,6 +86,7 @@ final class EveryDisk
 
     private void fillInTurn() throws Exception
     {
+        stage.load().gatewayTraders().forEach(GatewayTrader::expectFullDisks);
         venue.addService("console", List.of("console", "--data=data/console", "--port=" + consolePort,
             "--metrics-port=" + (consolePort + 1)));
         venue.addService("backup",
@@ -110,7 +113,7 @@ final class EveryDisk
         for (final Patience full = new Patience(FULL_TIME, POLL_MS); !full.isOver(); full.pause())
         {
             // They write, so that the disk's owner meets the fault even where trading gives it nothing to store.
-            refusals();
+            refusals(FULL_TIME);
             final Verdict verdict = status().verdict();
             stage.check(verdict.reasons().stream().anyMatch(reason -> reason.startsWith(culprit)),
                 "expected the status to name the full disk of " + what + ", actual " + verdict);
@@ -118,6 +121,8 @@ final class EveryDisk
         stage.result("the disk of " + what + " is full: " + String.join(" ", status().verdict().reasons()));
         disk.free();
         stage.faultEnds("the disk of " + what + " has space again");
+        // This names a trader who has given up. Those who trade by FIX have logged on again by then.
+        stage.load().awaitAnswersOfEach(ANSWERS_OF_EACH);
         stage.awaitNewAnswer();
         awaitHealth("after the disk of " + what + " was full");
         stage.awaitAnswers(200);
@@ -133,7 +138,8 @@ final class EveryDisk
         }
         final List<String> asked = last.processes().stream().map(ProcessHealth::name).toList();
         stage.check(asked.size() == DIRECTORIES.size() - 1, "the status has asked only " + asked);
-        refusals().forEach(refusal -> stage.check(false, "the status is OK " + when + ", but " + refusal));
+        // A console that has just started may be slow, which is no refusal.
+        refusals(PATIENCE).forEach(refusal -> stage.check(false, "the status is OK " + when + ", but " + refusal));
     }
 
     // A new watch each time, as the command has.
@@ -144,24 +150,24 @@ final class EveryDisk
     }
 
     /** Sets an alert and logs on to the console, which writes its audit trail. Says which of them fails. */
-    private List<String> refusals() throws InterruptedException
+    private List<String> refusals(final Duration timeout) throws InterruptedException
     {
         final List<String> refusals = new ArrayList<>();
         final String symbol = stage.load().operator().instruments().getFirst().symbol();
         post(venue.gatewayUri().resolve("/v1/alerts"),
-            Map.of("symbol", symbol, "condition", "AT_OR_ABOVE", "price", "1"), refusals);
+            Map.of("symbol", symbol, "condition", "AT_OR_ABOVE", "price", "1"), timeout, refusals);
         post(URI.create("http://127.0.0.1:" + consolePort + "/api/logon"),
-            Map.of("name", VenueFile.OPERATOR, "password", new String(venue.operatorPassword())), refusals);
+            Map.of("name", VenueFile.OPERATOR, "password", new String(venue.operatorPassword())), timeout, refusals);
 
         return refusals;
     }
 
-    private void post(final URI uri, final Map<String, String> body, final List<String> refusals)
-        throws InterruptedException
+    private void post(final URI uri, final Map<String, String> body, final Duration timeout,
+        final List<String> refusals) throws InterruptedException
     {
         try
         {
-            final HttpResponse<String> answer = http.send(HttpRequest.newBuilder(uri).timeout(FULL_TIME)
+            final HttpResponse<String> answer = http.send(HttpRequest.newBuilder(uri).timeout(timeout)
                 .header("Authorization", "Bearer " + USER).header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(Output.JSON.writeValueAsString(body))).build(),
                 HttpResponse.BodyHandlers.ofString());
