@@ -32,21 +32,30 @@ import java.util.stream.Collectors;
 /** Collects the restrictions that a venue's last restore has lost, from whatever has outlived it. */
 final class LostRestrictions
 {
+    // A venue is closed until its review. So it makes few events between a restore without one and the next restore.
+    private static final long CLOSED_EVENTS_MAX = 10_000_000;
+
     private final PackedEvents packed = new PackedEvents();
     private final Map<Long, Epochs> epochsByVenueId = new HashMap<>();
     private final Map<String, Restriction> newestBySubject = new HashMap<>();
     private final List<Path> read = new ArrayList<>();
     private final Consumer<String> warnings;
-    // No cluster has lost an event up to this number.
+    // No restore that may lack its review has lost an event up to this number.
     private final long keptSeq;
+    private long reviewedNs;
 
     /** For the epochs of each shard. */
     LostRestrictions(final List<Epochs> shards, final Consumer<String> warnings)
     {
         this.warnings = warnings;
         shards.forEach(epochs -> epochsByVenueId.put(epochs.venueId(), epochs));
-        keptSeq = shards.stream().filter(epochs -> !epochs.restores().isEmpty()).mapToLong(Epochs::afterSeq).min()
-            .orElse(Long.MAX_VALUE);
+        keptSeq = shards.stream().mapToLong(LostRestrictions::keptSeq).min().orElse(Long.MAX_VALUE);
+    }
+
+    private static long keptSeq(final Epochs epochs)
+    {
+        return epochs.restores().stream().mapToLong(Epochs.Restore::afterSeq)
+            .filter(afterSeq -> epochs.afterSeq() - afterSeq < CLOSED_EVENTS_MAX).min().orElse(Long.MAX_VALUE);
     }
 
     /**
@@ -160,6 +169,10 @@ final class LostRestrictions
     {
         if (epochsByVenueId.containsKey(restriction.venueId()))
         {
+            if (restriction.kind() == Restriction.Kind.REVIEW)
+            {
+                reviewedNs = Math.max(reviewedNs, restriction.timeNs());
+            }
             newestBySubject.merge(
                 restriction.subject(), restriction, (known, next) -> next.timeNs() < known.timeNs() ? known : next);
         }
@@ -188,7 +201,9 @@ final class LostRestrictions
     private boolean isLost(final Restriction restriction)
     {
         final Epochs epochs = epochsByVenueId.get(restriction.venueId());
+        final long lostAfterSeq = epochs.seq(restriction.eventId());
+        final boolean isUnreviewed = lostAfterSeq >= keptSeq(epochs) && restriction.timeNs() > reviewedNs;
 
-        return epochs.isLost(restriction.eventId()) && epochs.seq(restriction.eventId()) >= epochs.afterSeq();
+        return epochs.isLost(restriction.eventId()) && (lostAfterSeq >= epochs.afterSeq() || isUnreviewed);
     }
 }

@@ -3,6 +3,7 @@ package io.gavel.ops.backup;
 import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
+import io.gavel.client.QueryRejectedException;
 import io.gavel.client.StaffLogon;
 import io.gavel.ops.action.StaffChanges;
 import io.gavel.ops.cli.Participants;
@@ -18,6 +19,7 @@ import io.gavel.venue.Listing;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Words a lost {@link Restriction}, and imposes it again. */
@@ -26,6 +28,7 @@ final class Repetition
     private final GavelClient client;
     private final Map<Integer, String> names;
     private final List<Asset> assets;
+    private final LostLimits limits;
 
     /** What came of one, and whether a restriction is still missing that this command should have imposed. */
     record Result(String text, boolean hasFailed)
@@ -33,7 +36,8 @@ final class Repetition
         static final Result REPEATED = new Result("repeated", false);
         static final Result NOT_NEEDED = new Result("not needed", false);
         static final Result LEFT_OUT = new Result("left out", false);
-        static final Result BY_HAND = new Result("DO IT BY HAND: it would lock you or the venue's programs out", false);
+        static final Result BY_HAND = new Result("DO IT BY HAND: it would lock you or the venue's programs out", true);
+        static final Result UNNAMED = new Result("DO IT BY HAND: see the audit trail, or ask who gave it", true);
     }
 
     /** A withdrawal destination. Its asset is null where the venue has lost that too. */
@@ -48,6 +52,7 @@ final class Repetition
         assets = VenueOptions.await(client.assets());
         // Asking fills what the client knows.
         client.instruments();
+        limits = new LostLimits(client, names, assets);
     }
 
     String describe(final Restriction lost)
@@ -68,6 +73,12 @@ final class Repetition
             case TWO_PERSON_CONTROL -> "turn two-person control on";
             case SUSPENDED -> "suspend account " + lost.target();
             case REMOVED_DESTINATION -> describe(destination(lost));
+            case UNNAMED_HALT -> "halt something that stood still anyway at the time";
+            case REVIEW -> throw new IllegalArgumentException("a review is no restriction");
+            case LIMIT -> limits.describeLimit(lost);
+            case WORTH_LIMIT -> limits.describeWorthLimit(lost);
+            case BANDS -> limits.describeBands(lost);
+            case FUNDING_TERMS -> limits.describeTerms(lost);
         };
     }
 
@@ -85,6 +96,18 @@ final class Repetition
         {
             return Result.BY_HAND;
         }
+        try
+        {
+            return impose(lost, operator);
+        }
+        catch (final QueryRejectedException e)
+        {
+            return isGone(e.reason()) ? Result.NOT_NEEDED : new Result("FAILED: " + e.reason(), true);
+        }
+    }
+
+    private Result impose(final Restriction lost, final GavelOperator operator) throws InterruptedException
+    {
         return switch (lost.kind())
         {
             case MARKET_HALT -> resultOf(operator.day().haltMarket());
@@ -98,12 +121,17 @@ final class Repetition
             case PASSWORD -> resultOf(operator.setPassword(lost.targetId(), Secrets.random().toCharArray()));
             case FACTOR_RESET -> resetFactor(lost.targetId(), operator);
             case DISABLED -> resultOf(operator.disableParticipant(lost.targetId()));
-            case ROLE -> resultOf(
-                operator.setRole(lost.targetId(), role(lost), Integer.parseInt(lost.target().split(" ")[2])));
+            case ROLE -> resultOf(operator.setRole(lost.targetId(), role(lost), (int)lost.number(2)));
             case STAFF_DEMAND -> resultOf(operator.staff().demand(true));
             case TWO_PERSON_CONTROL -> resultOf(operator.proposals().setControl(true));
             case SUSPENDED -> resultOf(operator.risk().setAccountStatus(lost.targetId(), AccountStatus.SUSPENDED));
             case REMOVED_DESTINATION -> remove(destination(lost), operator);
+            case UNNAMED_HALT -> Result.UNNAMED;
+            case REVIEW -> Result.NOT_NEEDED;
+            case LIMIT -> resultOf(limits.repeatLimit(lost, operator));
+            case WORTH_LIMIT -> resultOf(limits.repeatWorthLimit(lost, operator));
+            case BANDS -> resultOf(limits.repeatBands(lost, operator));
+            case FUNDING_TERMS -> resultOf(limits.repeatTerms(lost, operator));
         };
     }
 
@@ -142,13 +170,22 @@ final class Repetition
     }
 
     // What the venue does not know was lost too, or is gone already.
+    private static boolean isGone(final RejectReason reason)
+    {
+        return reason.name().startsWith("UNKNOWN_") || reason == RejectReason.INSTRUMENT_DELISTED ||
+            reason == RejectReason.ACCOUNT_CLOSED;
+    }
+
+    private static Result resultOf(final Optional<CompletableFuture<AdminReport>> answer) throws InterruptedException
+    {
+        return answer.isEmpty() ? Result.NOT_NEEDED : resultOf(answer.get());
+    }
+
     private static Result resultOf(final CompletableFuture<AdminReport> answer) throws InterruptedException
     {
         final AdminReport report = VenueOptions.await(answer);
         final RejectReason reason = report.rejectReason();
-        final boolean isGone = reason.name().startsWith("UNKNOWN_") || reason == RejectReason.INSTRUMENT_DELISTED ||
-            reason == RejectReason.ACCOUNT_CLOSED;
-        if (reason == RejectReason.ALREADY_SO || isGone)
+        if (reason == RejectReason.ALREADY_SO || isGone(reason))
         {
             return Result.NOT_NEEDED;
         }
@@ -175,6 +212,6 @@ final class Repetition
 
     private static Role role(final Restriction lost)
     {
-        return Role.valueOf(lost.target().split(" ")[1]);
+        return Role.valueOf(lost.word(1));
     }
 }

@@ -1,5 +1,8 @@
 package io.gavel.ops.backup;
 
+import io.gavel.client.FundingTerms;
+import io.gavel.client.GavelClient;
+import io.gavel.client.TradingState;
 import io.gavel.ops.Run;
 import io.gavel.ops.released.Calls;
 import org.junit.jupiter.api.Tag;
@@ -13,6 +16,7 @@ import java.security.KeyPairGenerator;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -150,6 +154,81 @@ class LostCommandTest
             assertFalse(venue.ok("funding destination list" + venue.as("alice")).matches("(?s).*(thief|exchange).*"));
             assertTrue(venue.ok("account show 2").contains("SUSPENDED"));
             assertTrue(venue.run("open --why alone" + venue.as("olga")).err().contains("second person"));
+        }
+    }
+
+    @Test
+    void shouldRepeatLimitsBandsAndTermsAsFarAsTheyAreStricter() throws Exception
+    {
+        try (RestoredVenue venue = new RestoredVenue(1, dir))
+        {
+            venue.ok("participant add bank --role CUSTODIAN --new-password-file " + dir.resolve("password"));
+            venue.ok("funding set USD --custodian bank --approval-above 500 --custodian-day-limit none " +
+                "--one-person --why kept");
+            venue.ok("limit set participant bob MAX_OPEN_ORDERS 5 --why kept");
+            venue.ok("collar set MSFT --reference 300 --static 2000 --dynamic 500 --pause 1m --why kept");
+            final Path backup = venue.copy("backup");
+            for (final String line : List.of("limit set participant alice MAX_ORDER_LOTS 9 --symbol AAPL",
+                "limit set participant alice MAX_ORDER_LOTS 2 --symbol AAPL",
+                "limit set participant bob MAX_OPEN_ORDERS 50", "limit set account 2 MAX_DAY_WORTH 700 --asset USD",
+                "limit set account 1 MAX_DAY_NOTIONAL 9000 --asset USD", "limit set account 1 MAX_DAY_LOTS 1",
+                "limit clear account 1 MAX_DAY_LOTS", "collar set MSFT --static 1000 --dynamic 900",
+                "funding set USD --approval-above 800 --custodian-day-limit 1000",
+                "account add --for bob", "limit set account 3 MAX_DAY_LOTS 1"))
+            {
+                venue.ok(line + " --why lost");
+            }
+            venue.restore(backup, "");
+            final String lost = "lost --from " + dir.resolve("lost0");
+
+            assertEquals(List.of("limit alice to MAX_ORDER_LOTS 2 in AAPL", "limit bob to MAX_OPEN_ORDERS 50",
+                "limit account 2 to MAX_DAY_WORTH 700.0000 USD", "limit account 1 to MAX_DAY_NOTIONAL 9000.0000 USD",
+                "narrow the price bands of MSFT to static 1000 bps, dynamic 900 bps",
+                "tighten the funding terms of USD", "limit account 3 to MAX_DAY_LOTS 1"),
+                column(venue, lost, "action"));
+            assertEquals(List.of("repeated", "not needed", "repeated", "repeated", "repeated", "repeated",
+                "not needed"), column(venue, lost + " --repeat --why restore", "result"));
+            assertEquals(Set.of("not needed"), Set.copyOf(column(venue, lost + " --repeat --why again", "result")));
+            venue.ok("open --why restore");
+
+            assertTrue(venue.run("order new AAPL buy 3 320.00" + venue.as("alice")).toString().contains("REJECTED"));
+            assertTrue(venue.run("order new AAPL buy 3 320.00" + venue.as("bob")).toString().contains("REJECTED"));
+            venue.ok("order new AAPL buy 2 320.00" + venue.as("alice"));
+            try (GavelClient client = venue.nodes.connectOperator())
+            {
+                final TradingState msft = client.tradingStates().get().instruments().get(1);
+                final FundingTerms terms = client.funding().assets().get().getFirst().terms();
+                assertEquals(List.of(1000, 500), List.of(msft.staticBandBps(), msft.dynamicBandBps()));
+                assertEquals(List.of(500, 1000),
+                    List.of(terms.approvalAbove().intValue(), terms.custodianDayLimit().intValue()));
+            }
+        }
+    }
+
+    @Test
+    void shouldStayClosedForWhatItCanNotRepeatAndOverASecondRestore() throws Exception
+    {
+        try (RestoredVenue venue = new RestoredVenue(1, dir))
+        {
+            final Path backup = venue.copy("backup");
+            for (final String line : List.of("halt --market", "halt AAPL", "resume --market", "instrument delist MSFT"))
+            {
+                venue.ok(line + " --why lost");
+            }
+            venue.restore(backup, "");
+            venue.awaitStatus("closed after a restore");
+            final Path first = Files.move(dir.resolve("lost0"), dir.resolve("first"));
+            venue.restore(venue.copy("closed"), "");
+            final String lost = "lost --from " + first;
+
+            assertEquals(List.of("halt something that stood still anyway at the time", "halt MSFT"),
+                column(venue, lost, "action"));
+            assertEquals(1, venue.run(lost + " --repeat --why restore").status());
+            assertEquals(1, venue.run("open --why restore").status());
+            venue.ok(lost + " --repeat --except 1 --why restore");
+            venue.ok("open --why restore");
+
+            assertEquals(List.of(), column(venue, lost + "," + venue.nodes.cluster().dataDir(0), "action"));
         }
     }
 

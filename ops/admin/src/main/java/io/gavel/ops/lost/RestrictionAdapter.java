@@ -5,9 +5,15 @@ import io.gavel.schema.AccountStatus;
 import io.gavel.schema.AccountStatusChangedDecoder;
 import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.ApiKeyRevokedDecoder;
+import io.gavel.schema.CollarSetDecoder;
+import io.gavel.schema.DelistInstrumentDecoder;
 import io.gavel.schema.DestinationChangedDecoder;
+import io.gavel.schema.EndRestoreReviewDecoder;
+import io.gavel.schema.FundingTermsSetDecoder;
 import io.gavel.schema.HaltDecoder;
+import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.KillSwitchSetDecoder;
+import io.gavel.schema.LimitSetDecoder;
 import io.gavel.schema.LogonSetDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.ParticipantDisabledDecoder;
@@ -17,17 +23,22 @@ import io.gavel.schema.RejectReason;
 import io.gavel.schema.ResumeTradingDecoder;
 import io.gavel.schema.Role;
 import io.gavel.schema.RoleSetDecoder;
+import io.gavel.schema.SetCollarDecoder;
 import io.gavel.schema.SetFactorDecoder;
+import io.gavel.schema.SetLimitDecoder;
 import io.gavel.schema.StaffDemandSetDecoder;
 import io.gavel.schema.TradingPhase;
 import io.gavel.schema.TradingPhaseChangedDecoder;
 import io.gavel.schema.TwoPersonControlSetDecoder;
+import io.gavel.schema.WorthLimitSetDecoder;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.EventStream;
 import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the {@link Restriction}s in one cluster's events. For one thread. */
 public final class RestrictionAdapter implements EventStream.EventConsumer
@@ -72,6 +83,14 @@ public final class RestrictionAdapter implements EventStream.EventConsumer
         phaseChanges = 0;
         command = !counts ? null : new Command(report.venueId(), Epochs.id(report.epoch(), report.eventSeq()),
             report.timeNs(), report.commandTemplateId());
+        if (counts && command.templateId == HaltDecoder.TEMPLATE_ID)
+        {
+            add(Kind.UNNAMED_HALT, command.eventId, true);
+        }
+        else if (counts && command.templateId == EndRestoreReviewDecoder.TEMPLATE_ID)
+        {
+            add(Kind.REVIEW, "", false);
+        }
     }
 
     private void onEffect(final int templateId, final DirectBuffer buffer, final int offset)
@@ -101,11 +120,66 @@ public final class RestrictionAdapter implements EventStream.EventConsumer
                 onAccount(new AccountStatusChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case DestinationChangedDecoder.TEMPLATE_ID ->
                 onDestination(new DestinationChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case InstrumentDelistedDecoder.TEMPLATE_ID ->
+                onDelisted(new InstrumentDelistedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case LimitSetDecoder.TEMPLATE_ID ->
+                onLimit(new LimitSetDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case WorthLimitSetDecoder.TEMPLATE_ID ->
+                onWorthLimit(new WorthLimitSetDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case CollarSetDecoder.TEMPLATE_ID ->
+                onCollar(new CollarSetDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case FundingTermsSetDecoder.TEMPLATE_ID ->
+                onTerms(new FundingTermsSetDecoder().wrapAndApplyHeader(buffer, offset, header));
             default ->
             {
                 // It restricts nobody.
             }
         }
+    }
+
+    // A delisting can't be undone, so it is left to staff to repeat more than the end of trading.
+    private void onDelisted(final InstrumentDelistedDecoder event)
+    {
+        if (command.templateId == DelistInstrumentDecoder.TEMPLATE_ID)
+        {
+            add(Kind.HALT, event.instrumentId(), true);
+        }
+    }
+
+    // A split or a new lot size also gives these events, but only counts the same limit anew.
+    private void onLimit(final LimitSetDecoder event)
+    {
+        if (command.templateId == SetLimitDecoder.TEMPLATE_ID)
+        {
+            add(Kind.LIMIT, words(event.scope(), event.ownerId(), event.limitType(), event.instrumentId(),
+                Math.max(0, event.assetId()), event.value(), event.burst()), event.value() >= 0);
+        }
+    }
+
+    private void onWorthLimit(final WorthLimitSetDecoder event)
+    {
+        add(Kind.WORTH_LIMIT, words(event.scope(), event.ownerId(), event.worthType(), event.assetId(),
+            event.valueMinor()), event.valueMinor() >= 0);
+    }
+
+    private void onCollar(final CollarSetDecoder event)
+    {
+        if (command.templateId == SetCollarDecoder.TEMPLATE_ID)
+        {
+            add(Kind.BANDS, words(event.instrumentId(), event.staticBandBps(), event.dynamicBandBps(), event.pauseNs(),
+                event.referencePriceTicks()), event.staticBandBps() > 0 || event.dynamicBandBps() > 0);
+        }
+    }
+
+    private void onTerms(final FundingTermsSetDecoder event)
+    {
+        add(Kind.FUNDING_TERMS, words(event.assetId(), event.custodianId(), event.dayLimitMinor(),
+            event.approvalAboveMinor(), event.custodianDayLimitMinor(), event.destinationWaitNs()), true);
+    }
+
+    private static String words(final Object... values)
+    {
+        return Stream.of(values).map(String::valueOf).collect(Collectors.joining(" "));
     }
 
     // No event says what a halt has named. One that stops a second instrument is the market's.
@@ -116,11 +190,12 @@ public final class RestrictionAdapter implements EventStream.EventConsumer
         {
             if (++phaseChanges == 1)
             {
+                found.removeLast();
                 add(Kind.HALT, event.instrumentId(), true);
             }
             else if (phaseChanges == 2)
             {
-                found.remove(found.size() - 1);
+                found.removeLast();
                 add(Kind.MARKET_HALT, "", true);
             }
         }
@@ -160,9 +235,10 @@ public final class RestrictionAdapter implements EventStream.EventConsumer
     // Only a verified account trades and withdraws again, so no other status ends a suspension.
     private void onAccount(final AccountStatusChangedDecoder event)
     {
-        if (event.status() == AccountStatus.SUSPENDED || event.status() == AccountStatus.VERIFIED)
+        final boolean isStopped = event.status() == AccountStatus.SUSPENDED || event.status() == AccountStatus.CLOSED;
+        if (isStopped || event.status() == AccountStatus.VERIFIED)
         {
-            add(Kind.SUSPENDED, event.accountId(), event.status() == AccountStatus.SUSPENDED);
+            add(Kind.SUSPENDED, event.accountId(), isStopped);
         }
     }
 
