@@ -82,6 +82,11 @@ final class NodeUpgrade
         {
             return "has payments that are not reconciled since a restore";
         }
+        if (figures.funding().hasOlderPayments())
+        {
+            return "has old payments whose details the new rules erase: unless a reporter has them, save them by " +
+                "./gavel funding list --all --json, and then run ./gavel activate " + behaviourMax;
+        }
         return "";
     }
 

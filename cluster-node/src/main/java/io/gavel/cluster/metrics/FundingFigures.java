@@ -2,6 +2,7 @@ package io.gavel.cluster.metrics;
 
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
+import io.gavel.engine.funding.Forgetting;
 import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
 import io.gavel.venue.Feature;
@@ -23,6 +24,7 @@ public final class FundingFigures
     private volatile List<String> awaitingStaff = List.of();
     private volatile List<String> awaitingCustodian = List.of();
     private volatile String holds = "";
+    private volatile boolean hasOlderPayments;
     private int epochSeen = -1;
     private int assetsSeen;
 
@@ -33,6 +35,8 @@ public final class FundingFigures
         final int epoch = venue.lineage().epoch();
         ages.look(custody.payments());
         holds = 0 == venue.accounts().debtors().holds.count() ? "" : holds(venue);
+        hasOlderPayments =
+            !venue.behaviour().has(Feature.FORGOTTEN_PAYMENTS) && new Forgetting(venue).hasOlderPayments();
         // An asset begins to wait only with a new epoch, or when a shard brings its lost terms back.
         if (0 == venue.shards().ownId &&
             (epoch != epochSeen || custody.assetCount() != assetsSeen || !unreconciled.isEmpty()))
@@ -70,6 +74,12 @@ public final class FundingFigures
     public boolean isUnreconciled()
     {
         return !unreconciled.isEmpty();
+    }
+
+    /** Whether the venue's rules keep details of old payments that newer rules would forget. */
+    public boolean hasOlderPayments()
+    {
+        return hasOlderPayments;
     }
 
     /** The clock gives the venue's time, in nanoseconds since 1970. */

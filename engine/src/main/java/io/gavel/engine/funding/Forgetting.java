@@ -46,6 +46,12 @@ public final class Forgetting
         }
     }
 
+    /** Whether there are finished payments that the next commands would forget, under rules that forget. */
+    public boolean hasOlderPayments()
+    {
+        return null != payments.oldestBeyond(keptMax());
+    }
+
     private int keptMax()
     {
         final long bytes = venue.capacity().bytes();

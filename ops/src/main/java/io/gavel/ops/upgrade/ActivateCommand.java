@@ -1,5 +1,6 @@
 package io.gavel.ops.upgrade;
 
+import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.cluster.config.NodeHeap;
@@ -12,11 +13,14 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.ShardOption;
+import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.watch.VenueStatus;
+import io.gavel.schema.RejectReason;
 import io.gavel.venue.Feature;
 import io.gavel.venue.Members;
+import io.gavel.venue.ShardMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,6 +30,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Puts the rules of a newer build into force, once every node runs one that has them. */
 @Command(name = "activate",
@@ -104,6 +109,12 @@ public final class ActivateCommand extends OperatorCommand
             }
             awaitNodes(clusters.get(id));
         }
+        final int withLease = Feature.DEFAULT_LEASE.behaviour();
+        if (client.behaviourVersion() < withLease && version >= withLease && lacksLease())
+        {
+            activateUpTo(client, withLease - 1);
+            AdminReports.accepted(operator.shards().setLease(ShardMap.DEFAULT_LEASE));
+        }
         activate(client);
         awaitNodes(clusters.get(0));
         final int nodes = clusters.stream().mapToInt(members -> members.nodes().size()).sum();
@@ -111,12 +122,33 @@ public final class ActivateCommand extends OperatorCommand
             "behaviour " + version + " holds on all " + nodes + " nodes");
     }
 
-    // A cluster takes one step at a time.
+    private boolean lacksLease() throws InterruptedException
+    {
+        return shardCount > 1 && VenueStatus.ask(clusters.get(0), null).answers().stream()
+            .noneMatch(node -> node.document().path("shard").path("leaseMs").asLong(0) > 0);
+    }
+
+    // As the leader does, it sets what comes with an upgrade before the last step, after which nobody tries again.
     private void activate(final GavelClient cluster) throws InterruptedException
     {
-        for (int next = Math.min(cluster.behaviourVersion() + 1, version); next <= version; next++)
+        activateUpTo(cluster, version - 1);
+        if (version == Behaviour.NEWEST && cluster.behaviourVersion() < version)
         {
-            AdminReports.resultOf(operator(cluster).activateBehaviour(next, knownUpTo));
+            final CompletableFuture<AdminReport> strict = operator(cluster).setStrict(true);
+            if (VenueOptions.await(strict).rejectReason() != RejectReason.ALREADY_SO)
+            {
+                AdminReports.accepted(strict);
+            }
+        }
+        AdminReports.accepted(operator(cluster).activateBehaviour(version, knownUpTo));
+    }
+
+    // A cluster takes one step at a time.
+    private void activateUpTo(final GavelClient cluster, final int last) throws InterruptedException
+    {
+        for (int next = cluster.behaviourVersion() + 1; next <= last; next++)
+        {
+            AdminReports.accepted(operator(cluster).activateBehaviour(next, knownUpTo));
         }
     }
 

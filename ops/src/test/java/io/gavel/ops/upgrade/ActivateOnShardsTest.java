@@ -1,6 +1,7 @@
 package io.gavel.ops.upgrade;
 
 import io.gavel.cluster.TestCluster;
+import io.gavel.engine.Behaviour;
 import io.gavel.ops.Run;
 import io.gavel.ops.venue.VenueFile;
 import org.junit.jupiter.api.Tag;
@@ -52,6 +53,13 @@ class ActivateOnShardsTest
             assertSays(warning, file, "activate 16 --why test");
             assertSays(warning, file, "limit list participant 1");
             assertSays("only in its turn", file, "limit set participant 1 ORDER_RATE 9 --burst 1 --why test");
+
+            assertSays("holds on all 2 nodes", file, "activate " + Behaviour.NEWEST + " --why test");
+            for (final TestCluster cluster : List.of(first, second))
+            {
+                await().atMost(Duration.ofMinutes(1)).until(() -> cluster.status(0).contains("\"strict\":true"));
+            }
+            await().atMost(Duration.ofMinutes(1)).until(() -> first.status(0).contains("\"leaseMs\":30000"));
         }
     }
 
