@@ -194,13 +194,19 @@ final class OrderForm
         return filtered(request.decimal(name), instrument.lot(), ORDER_LOTS_MAX, "LOT_SIZE");
     }
 
-    private static BigDecimal filtered(
+    // The filters may have changed since the order's first try.
+    private BigDecimal filtered(
         final BigDecimal value, final BigDecimal step, final long stepsMax, final String filter)
     {
-        if (0 == value.signum() || 0 != value.remainder(step).signum() ||
-            value.compareTo(step.multiply(BigDecimal.valueOf(stepsMax))) > 0)
+        if (0 == value.signum())
         {
             throw Refusal.error(-1013, "Filter failure: " + filter);
+        }
+        final boolean passes =
+            0 == value.remainder(step).signum() && value.compareTo(step.multiply(BigDecimal.valueOf(stepsMax))) <= 0;
+        if (!passes)
+        {
+            order.refuseUnlessRepeated(Refusal.error(-1013, "Filter failure: " + filter));
         }
         return value;
     }

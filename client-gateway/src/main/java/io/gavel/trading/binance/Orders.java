@@ -25,6 +25,8 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 /** Binance's commands about orders, put to the trading service. All are about the key's main account. */
 final class Orders
 {
+    private static final String NEW_ID = "newClientOrderId";
+
     private final Trading trading;
     private final Lookups lookups;
     private final Symbols symbols;
@@ -45,8 +47,24 @@ final class Orders
 
     CompletableFuture<?> place(final Key key, final Parameters request)
     {
+        if (request.has(NEW_ID) && !symbols.has(request.text("symbol")))
+        {
+            return repeatOfRenamed(key, request);
+        }
         final OrderForm form = new OrderForm(key, request, symbols.of(request));
         return place(key, form.single(), form.responseType);
+    }
+
+    // The symbol may have changed since the order's first try.
+    private CompletableFuture<?> repeatOfRenamed(final Key key, final Parameters request)
+    {
+        return queries.find(key, null, new OrderIds(0, request.clientId(NEW_ID))).thenCompose(found ->
+        {
+            final OrderForm form = new OrderForm(key, request, found.orElseThrow(Symbols::invalid).last().instrument());
+            final OrderRequest order = form.single();
+            order.refuseUnlessRepeated(Symbols.invalid());
+            return place(key, order, form.responseType);
+        });
     }
 
     private CompletableFuture<Map<String, Object>> place(

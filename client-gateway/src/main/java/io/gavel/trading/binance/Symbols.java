@@ -57,13 +57,19 @@ final class Symbols
             .toUpperCase(Locale.ROOT);
     }
 
-    Listing get(final String name)
+    boolean has(final String name)
     {
         if (!byName.containsKey(name) || listings.everListed() != named)
         {
             refresh();
         }
-        return Optional.ofNullable(byName.get(name)).map(listings::instrument).orElseThrow(Symbols::invalid);
+        return byName.containsKey(name);
+    }
+
+    Listing get(final String name)
+    {
+        return Optional.of(name).filter(this::has).map(known -> byName.get(known)).map(listings::instrument)
+            .orElseThrow(Symbols::invalid);
     }
 
     static ApiException invalid()

@@ -273,7 +273,8 @@ public final class Errors
             case DAY_NOTIONAL_LIMIT ->
                 ". Today's trades and open orders would be worth too much, in this instrument or in all together";
             case OPEN_ORDERS_LIMIT -> ". Your open orders would be too many, or worth too much: cancel some";
-            case THROTTLED -> ". Too many of your requests were refused: stop the program that repeats them";
+            case THROTTLED -> ". Too many of your requests were refused: stop the program that repeats them. An " +
+                "earlier try of this one may have been executed, so keep its id or key";
             default -> "";
         };
     }

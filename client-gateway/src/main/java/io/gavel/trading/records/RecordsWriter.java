@@ -20,6 +20,7 @@ import io.gavel.schema.BehaviourActivatedDecoder;
 import io.gavel.schema.CloseDayDecoder;
 import io.gavel.schema.CommandReportDecoder;
 import io.gavel.schema.CorporateActionPaidDecoder;
+import io.gavel.schema.DayRollSetDecoder;
 import io.gavel.schema.DayRolledDecoder;
 import io.gavel.schema.DebtChangedDecoder;
 import io.gavel.schema.DestinationChangedDecoder;
@@ -303,6 +304,8 @@ final class RecordsWriter implements ProjectionWriter
         return new TypedEvents()
             .on(new AdminReportDecoder(), this::onAdminReport)
             .on(new DayRolledDecoder(), this::onRolled)
+            .on(new DayRollSetDecoder(),
+                set -> DayStarts.onRollSet(tables.now(), set.timeNs(), set.secondOfDay(), set.zone()))
             .on(new AccountAddedDecoder(), added -> holdings.onOwner(added.accountId(), added.participantId(), true))
             .on(new FeeAccountSetDecoder(), set -> holdings.onFeeAccount(set.accountId()))
             .on(new BalanceAdjustedDecoder(), this::onAdjusted)
@@ -337,12 +340,14 @@ final class RecordsWriter implements ProjectionWriter
             RejectReason.NONE.value() == report.rejectReasonRaw())
         {
             DayStarts.onClosed(tables.now(), report.timeNs());
+            sharedSeq = eventSeq;
         }
     }
 
     private void onRolled(final DayRolledDecoder event)
     {
         DayStarts.onRolled(tables.now(), event.timeNs(), event.nextRollNs());
+        sharedSeq = eventSeq;
     }
 
     private void onActivated(final BehaviourActivatedDecoder event)

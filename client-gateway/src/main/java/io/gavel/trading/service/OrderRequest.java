@@ -58,12 +58,20 @@ public class OrderRequest
 
     // Not public, as it is no field of the JSON.
     private final Set<Convention> conventions = EnumSet.noneOf(Convention.class);
+    // Null unless a dialect has found fault with the order.
+    RuntimeException refusal;
 
     /** Has the order follow rules of another venue. */
     public OrderRequest following(final Convention... rules)
     {
         conventions.addAll(List.of(rules));
         return this;
+    }
+
+    /** Has the order refused, unless it repeats one that was placed. The first refusal counts. */
+    public void refuseUnlessRepeated(final RuntimeException reason)
+    {
+        refusal = refusal == null ? reason : refusal;
     }
 
     boolean follows(final Convention rule)
@@ -208,9 +216,14 @@ public class OrderRequest
     /** Whether an order, as it was first reported, can be the one that this asks for. */
     boolean isAnsweredBy(final Attributed accepted)
     {
+        return symbol.equals(accepted.order().last().symbol()) && hasTermsOf(accepted);
+    }
+
+    private boolean hasTermsOf(final Attributed accepted)
+    {
         final OrderRecord order = accepted.order();
         final ExecutionReport first = order.last();
-        return first.execType() == ExecType.NEW && clOrdId.equals(first.clOrdId()) && symbol.equals(first.symbol()) &&
+        return first.execType() == ExecType.NEW && clOrdId.equals(first.clOrdId()) &&
             side == first.side() && ordType == first.ordType() &&
             (timeInForce == null || timeInForce == first.timeInForce()) &&
             isSame(orderQty, first.orderQty()) && isSame(stopPrice, first.stopPrice()) &&
@@ -219,11 +232,12 @@ public class OrderRequest
     }
 
     /** The same for a request that has not been checked. Terms that the order's instrument refuses are other terms. */
-    boolean isRepeatOf(final Attributed accepted)
+    boolean isRepeatOf(final Attributed accepted, final boolean mayBeRenamed)
     {
         try
         {
-            return (accountId == 0 || accountId == accepted.order().last().accountId()) && isAnsweredBy(accepted);
+            return (accountId == 0 || accountId == accepted.order().last().accountId()) &&
+                (mayBeRenamed ? hasTermsOf(accepted) : isAnsweredBy(accepted));
         }
         catch (final IllegalArgumentException | ArithmeticException otherTerms)
         {

@@ -64,6 +64,7 @@ public final class Trading
     private final Turns turns;
     private final IdHolders holders;
     private final ClOrdIds ids;
+    private final EarlierTries tries;
 
     public Trading(
         final VenueLink link, final Listings listings, final Lookups lookups, final Subscriptions subscriptions)
@@ -74,6 +75,7 @@ public final class Trading
         updates = subscriptions.updates;
         holders = new IdHolders(listings);
         ids = new ClOrdIds(link, listings, subscriptions.records, updates, holders);
+        tries = new EarlierTries(link, lookups, subscriptions.records, holders);
         turns = new Turns(link.isEmbedded() ? EMBEDDED_TURN_MAX : null);
     }
 
@@ -130,6 +132,10 @@ public final class Trading
      */
     public void check(final OrderRequest request)
     {
+        if (request.refusal != null)
+        {
+            throw request.refusal;
+        }
         final Listing instrument = listings.instrument(request.symbol);
         request.toNewOrder(instrument, link.knowsConditions()).account(1).check(instrument);
     }
@@ -145,41 +151,41 @@ public final class Trading
         // It names what is missing before anything is looked up.
         request.toNewOrder();
         final Instant deadline = deadline(request.deadline);
-        final CompletableFuture<Placing> placing = listings.find(request.symbol).thenCompose(instrument ->
-            lookups.accountId(participantId, request.accountId).thenApply(id -> new Placing(link, lookups, ids,
-            participantId, request, new Placing.Target(instrument, id,
-            request.toNewOrder(instrument, link.knowsConditions()).account(id), deadline))));
-        final CompletableFuture<Optional<ExecutionReport>> sent = placing.thenCompose(Placing::send);
+        final CompletableFuture<Optional<Placed>> earlier = tries.ofEndedDay(participantId, request);
+        final CompletableFuture<Placing> placing = earlier.thenCompose(_ -> prepare(participantId, request, deadline));
+        final CompletableFuture<Optional<ExecutionReport>> sent = placing
+            .thenCompose(prepared -> earlier.join().isPresent() ? completedFuture(Optional.empty()) : prepared.send());
         return (placing.isDone() ? sent : link.underWay(participantId, sent))
-            .thenCompose(answer -> placing.join().onAnswer(answer))
-            .exceptionallyCompose(failure -> mayHideFirstTry(Futures.cause(failure)) ?
-                firstTry(participantId, request, failure) : link.failed(failure, deadline))
+            .thenCompose(answer -> earlier.join().map(CompletableFuture::completedFuture)
+                .orElseGet(() -> placing.join().onAnswer(answer)))
+            .exceptionallyCompose(failure -> mayHideFirstTry(request, Futures.cause(failure)) ?
+                tries.first(participantId, request, failure) : link.failed(failure, deadline))
             .thenCompose(placed ->
                 updates.near(participantId, placed.acceptance().eventSeq()).thenApply(near -> placed));
     }
 
+    private CompletableFuture<Placing> prepare(
+        final int participantId, final OrderRequest request, final Instant deadline)
+    {
+        if (request.refusal != null)
+        {
+            throw request.refusal;
+        }
+        return listings.find(request.symbol).thenCompose(instrument ->
+            lookups.accountId(participantId, request.accountId).thenApply(id -> new Placing(link, lookups, ids,
+            participantId, request, new Placing.Target(instrument, id,
+            request.toNewOrder(instrument, link.knowsConditions()).account(id), deadline))));
+    }
+
     /** Whether an order was refused before anybody had looked at its id. Its first try may have passed. */
-    private static boolean mayHideFirstTry(final Throwable cause)
+    private static boolean mayHideFirstTry(final OrderRequest request, final Throwable cause)
     {
         return switch (cause)
         {
             case CommandRejectedException e -> BEFORE_THE_ID.contains(e.reason());
             case IllegalArgumentException _ -> true;
-            default -> false;
+            default -> cause == request.refusal;
         };
-    }
-
-    /** The acceptance of the same order, if it has the request's id. Otherwise it fails with the refusal. */
-    private CompletableFuture<Placed> firstTry(
-        final int participantId, final OrderRequest request, final Throwable refusal)
-    {
-        return holders.update()
-            .thenCompose(updated -> lookups.readAtOnce(participantId, reader ->
-                holders.find(reader, participantId, request.clOrdId)
-                .flatMap(order -> reader.firstAfter(participantId, order.orderId(), 0))))
-            .thenCompose(first -> first.filter(request::isRepeatOf)
-                .map(same -> completedFuture(new Placed(same.order().last(), true)))
-                .orElseGet(() -> CompletableFuture.failedFuture(refusal)));
     }
 
     /**

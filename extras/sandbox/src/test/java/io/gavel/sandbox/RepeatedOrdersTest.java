@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 /** An order that has traded comes again. Its sender must never be led to think that it has not. */
 @Timeout(120)
@@ -153,7 +154,49 @@ class RepeatedOrdersTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"v1", "alpaca"})
+    @ValueSource(strings = {"v1", "binance", "alpaca"})
+    void shouldNotTradeARetryAgainAfterTheDayHasEnded(final String api)
+    {
+        sandbox.clock().advance(Duration.ofSeconds(570));
+        final String first = orderId(place(api, "a"));
+        advanceBehindRecords(Duration.ofSeconds(60));
+        assertEquals(first, orderId(place(api, "a")));
+
+        sandbox.clock().advance(Duration.ofHours(1));
+        final String second = orderId(place(api, "a"));
+        assertNotEquals(first, second);
+        done(sandbox.operator().closeDay());
+        advanceBehindRecords(Duration.ofSeconds(10));
+        assertEquals(second, orderId(place(api, "a")));
+        assertBought(20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v1", "binance", "alpaca"})
+    void shouldAnswerARetryWhoseSymbolHasChanged(final String api)
+    {
+        final String first = orderId(place(api, "a"));
+        done(sandbox.operator().corporateActions().changeSymbol("AAPL", "APPL", 0));
+        await().atMost(PATIENCE).until(() -> rest.get("/v1/instruments").body().toString().contains("APPL"));
+
+        assertEquals(first, orderId(place(api, "a")));
+        assertEquals(4, place(api, "b").status() / 100);
+    }
+
+    @Test
+    void shouldNotAnswerARefusedOrderWithACancelledOneOfItsId()
+    {
+        final String order = "symbol=AAPLUSD&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=300&" +
+            "newClientOrderId=a&newOrderRespType=ACK";
+        allowOneOrder();
+        DialectClient.ok(rest.binance("POST", "order", order));
+        DialectClient.ok(rest.binance("DELETE", "order", "symbol=AAPLUSD&origClientOrderId=a"));
+
+        assertEquals(429, rest.binance("POST", "order", order).status());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v1", "binance", "alpaca"})
     void shouldAnswerARetryWhosePriceFitsTheTickNoMore(final String api)
     {
         final String first = orderId(place(api, "a"));
@@ -177,6 +220,13 @@ class RepeatedOrdersTest
             default -> rest.alpaca("POST", "orders", "{'symbol':'AAPL','qty':'10','side':'buy','type':'limit'," +
                 "'limit_price':'321.01','time_in_force':'day','client_order_id':'" + id + "'}");
         };
+    }
+
+    // By then, the gateway has recorded the first try, and has seen the venue's clock.
+    private void advanceBehindRecords(final Duration time)
+    {
+        sandbox.clock().advance(time);
+        DialectClient.ok(rest.v1("GET", "/v1/orders", ""));
     }
 
     private static String orderId(final SigningClient.Answer answer)

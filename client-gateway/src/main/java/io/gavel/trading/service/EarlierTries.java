@@ -1,0 +1,74 @@
+package io.gavel.trading.service;
+
+import io.gavel.client.UnknownSymbolException;
+import io.gavel.client.query.Futures;
+import io.gavel.trading.link.VenueLink;
+import io.gavel.trading.records.OrderRecord;
+import io.gavel.trading.records.Records;
+import io.gavel.trading.records.RecordsReader;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/** Finds an order's first try in the records, where the venue would not tell of it. For any thread. */
+final class EarlierTries
+{
+    private final VenueLink link;
+    private final Lookups lookups;
+    private final Records records;
+    private final IdHolders holders;
+    private final DayChange dayChange;
+
+    EarlierTries(final VenueLink link, final Lookups lookups, final Records records, final IdHolders holders)
+    {
+        this.link = link;
+        this.lookups = lookups;
+        this.records = records;
+        this.holders = holders;
+        dayChange = new DayChange(records);
+    }
+
+    /** The same order, if it was accepted just now, and the day's end may have freed its id since. */
+    CompletableFuture<Optional<Placed>> ofEndedDay(final int participantId, final OrderRequest request)
+    {
+        return dayChange.isNear(link.logTimeNs(link.clock().instant()))
+            .thenCompose(isNear -> isNear ? newest(participantId, request) : completedFuture(Optional.empty()))
+            .thenCompose(found -> found.isEmpty() ? completedFuture(found) : link.self().thenApply(now ->
+                found.filter(first -> now.timeNs() - first.acceptance().timeNs() < DayChange.RETRY_NS)));
+    }
+
+    // It reads the records as they are, since a question for the newest event would wait for this very order. Who has
+    // cancelled an order knows that it was placed, so he means a new one.
+    private CompletableFuture<Optional<Placed>> newest(final int participantId, final OrderRequest request)
+    {
+        return records.askOwn(participantId, 0, link.patience().toNanos(), reader ->
+            reader.order(participantId, request.clOrdId).filter(order -> order.orderId() > 0 && !order.isWithdrawn())
+            .flatMap(order -> repeatOf(reader, participantId, request, order, false)));
+    }
+
+    /** The acceptance of the same order, if it has the request's id. Otherwise it fails with the refusal. */
+    CompletableFuture<Placed> first(final int participantId, final OrderRequest request, final Throwable refusal)
+    {
+        final boolean mayReuseId = request.follows(Convention.ID_FREE_WHEN_CLOSED);
+        // The records show an order with its instrument's newest symbol.
+        final boolean mayBeRenamed = Futures.cause(refusal) instanceof UnknownSymbolException;
+
+        return holders.update()
+            .thenCompose(updated -> lookups.readAtOnce(participantId, reader ->
+                holders.find(reader, participantId, request.clOrdId)
+                .filter(order -> !(mayReuseId && order.isWithdrawn()))
+                .flatMap(order -> repeatOf(reader, participantId, request, order, mayBeRenamed))))
+            .thenCompose(first -> first.map(CompletableFuture::completedFuture)
+                .orElseGet(() -> CompletableFuture.failedFuture(refusal)));
+    }
+
+    private static Optional<Placed> repeatOf(final RecordsReader reader, final int participantId,
+        final OrderRequest request, final OrderRecord order, final boolean mayBeRenamed)
+    {
+        return reader.firstAfter(participantId, order.orderId(), 0)
+            .filter(first -> request.isRepeatOf(first, mayBeRenamed))
+            .map(same -> new Placed(same.order().last(), true));
+    }
+}
