@@ -268,12 +268,13 @@ public final class Exchange
         }
         else if (isWhole && ShardAdapter.takes(frame.templateId()))
         {
-            // Between shards, these bring the funds for orders that another shard then accepts.
-            if (!venue.shards().isSharded())
+            final long seqBefore = venue.eventSeq();
+            shards.onMessage(frame, session);
+            // One that has moved funds serves an order that another shard accepts.
+            if (seqBefore == venue.eventSeq())
             {
                 throttling.onUseless(session, frame);
             }
-            shards.onMessage(frame, session);
             absence.poll();
             // A copy may have delisted an instrument, or closed its group.
             trading.massCancels().start();
@@ -506,8 +507,9 @@ public final class Exchange
             execute(buffer, sender, connection);
         }
         connection.outcomes().add(answer.resultId, answer.eventSeq, answer.reason.value());
-        output.onCommandResult(InboundMessage.Kind.ADMIN == frame.kind(), frame.templateId(), answer.reason);
-        throttling.onAnswered(sender, frame, answer.reason);
+        final boolean isAdmin = InboundMessage.Kind.ADMIN == frame.kind();
+        output.onCommandResult(isAdmin, frame.templateId(), answer.reason);
+        throttling.onAnswered(sender, frame, answer.reason, isAdmin && admin.hasAnsweredRepeat());
         if (venue.dueWork().isDue())
         {
             finishInput();

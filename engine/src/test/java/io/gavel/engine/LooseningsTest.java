@@ -52,6 +52,6 @@ class LooseningsTest
         script.run(command);
         script.run("restart");
 
-        assertEquals(raisesAlert ? 2_000_000_000L : 1_000_000_000L, script.venue().participants().staff().loosenedNs);
+        assertEquals(raisesAlert ? 2_000_000_000L : 0, script.venue().participants().staff().loosenedNs);
     }
 }

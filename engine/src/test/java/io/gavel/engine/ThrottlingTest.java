@@ -9,6 +9,8 @@ import io.gavel.schema.CommandRejectDecoder;
 import io.gavel.schema.CommandsThrottledDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
+import io.gavel.schema.Scope;
+import io.gavel.schema.ShardMapQueryEncoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.ThrottledCommandsEncoder;
 import io.gavel.schema.TimeInForce;
@@ -104,6 +106,31 @@ class ThrottlingTest implements EngineOutput
 
         expect("useful of 1", "useless ORDERS of 1", "useless CANCELS of 1", "useless EXITS of 1",
             "useless QUERIES of 1", "useless RESUMES of 1");
+    }
+
+    @Test
+    void shouldCountKillsApartAndChargeForRepeatsAndQuestionsAboutShards()
+    {
+        open(Feature.THROTTLING.behaviour());
+        final CommandEncoder encoder = venue.encoder;
+        final AdminEncoder admin = new AdminEncoder(encoder);
+        venue.addAccount(trader);
+        final var accounts = venue.venue().participants().get(trader).accountIds();
+        heard.clear();
+
+        encoder.requestKey = 7;
+        for (int i = 0; i < 2; i++)
+        {
+            venue.send(trader, admin.transfer(venue.seq(trader), accounts.getInt(0), accounts.getInt(1), 1, 5));
+        }
+        for (int i = 0; i < 2; i++)
+        {
+            venue.send(trader, admin.kill(venue.seq(trader), Scope.PARTICIPANT, trader));
+        }
+        new ShardMapQueryEncoder().wrapAndApplyHeader(encoder.buffer, 0, new MessageHeaderEncoder());
+        venue.send(trader, MessageHeaderEncoder.ENCODED_LENGTH + ShardMapQueryEncoder.BLOCK_LENGTH);
+
+        expect("useful of 1", "useless ORDERS of 1", "useful of 1", "useless KILLS of 1", "useless QUERIES of 1");
     }
 
     @Test

@@ -195,6 +195,8 @@ public enum Feature
     BANDED_TRADES(23),
     /** Funding terms that name a custodian can begin two-person control. */
     CONTROLLED_CUSTODY(23),
+    /** Setting up the logons of a venue that has no account yet raises no alert. */
+    QUIET_SET_UP(23),
     /** A repeated identity check does not undo a later decision. */
     REMEMBERED_CHECKS(12);
 

@@ -107,7 +107,9 @@ final class Budget
             secondEndNs = nowNs + TimeUnit.SECONDS.toNanos(1);
             Arrays.fill(passed, 0);
         }
-        if (passed[index] >= room.messagesPerSecond)
+        // To cancel, a client has to connect, and to ask for its orders.
+        final int passesMin = MessageGroup.ORDERS == group ? 0 : 1;
+        if (passed[index] >= Math.max(passesMin, room.messagesPerSecond))
         {
             return false;
         }

@@ -4,6 +4,7 @@ import io.gavel.engine.session.MessageGroup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.concurrent.TimeUnit;
 
@@ -28,6 +29,15 @@ class BudgetTest
         assertTrue(budget.isThrottled());
 
         assertEquals(60 * perSecond, flood(ORDERS, 600_000, SECOND_NS / 10_000, room), perSecond);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = { "CANCELS", "EXITS", "KILLS", "QUERIES", "RESUMES" })
+    void shouldLeaveAWayToCancelInTheReserve(final MessageGroup group)
+    {
+        flood(group, 10_000, 0, DiskRoom.RESERVE);
+
+        assertEquals(60, flood(group, 60_000, SECOND_NS / 1_000, DiskRoom.RESERVE), 1);
     }
 
     @Test

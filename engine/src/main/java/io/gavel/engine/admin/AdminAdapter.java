@@ -147,7 +147,10 @@ public final class AdminAdapter
     private RejectReason execute(final InboundMessage message, final Participant sender)
     {
         final Venue venue = context.venue;
-        final boolean raisesAlert = venue.behaviour().has(Feature.TWO_PERSON_CONTROL) &&
+        final boolean isSetUp = venue.behaviour().has(Feature.QUIET_SET_UP) &&
+            AdminCommand.SET_LOGON == message.adminCommand() && 0 == venue.accounts().count() &&
+            !venue.participants().staff().isDemanded;
+        final boolean raisesAlert = venue.behaviour().has(Feature.TWO_PERSON_CONTROL) && !isSetUp &&
             new Loosenings(venue.participants()).include(message, sender);
         final RejectReason reason = dispatch(message);
         if (raisesAlert && NONE == reason)
@@ -161,6 +164,12 @@ public final class AdminAdapter
         keys.makeRoom();
 
         return reason;
+    }
+
+    /** Whether the last command had been executed before, and was only answered again. */
+    public boolean hasAnsweredRepeat()
+    {
+        return context.isRepeat();
     }
 
     /** The next slice of a corporate action is due. */

@@ -1,8 +1,10 @@
 package io.gavel.engine.session;
 
+import io.gavel.schema.AwaitFundsDecoder;
 import io.gavel.schema.KillDecoder;
 import io.gavel.schema.MassCancelRequestDecoder;
 import io.gavel.schema.OrderCancelRequestDecoder;
+import io.gavel.schema.SendFundsDecoder;
 import io.gavel.schema.SetCancelOnDisconnectDecoder;
 import io.gavel.schema.SetDeadMansTimerDecoder;
 
@@ -13,8 +15,12 @@ public enum MessageGroup
     ORDERS,
     /** Cancels of single orders. */
     CANCELS,
-    /** What takes all orders away, now or later: mass cancels, kill switches and the timers of connections. */
+    /** What takes all orders away, now or later: mass cancels and the timers of connections. */
     EXITS,
+    /** Kill switches, which must work whatever else their owner's programs send. */
+    KILLS,
+    /** What brings the funds for an order from another shard. */
+    FUNDS,
     /** Queries, and what can't be decoded. */
     QUERIES,
     RESUMES;
@@ -24,10 +30,16 @@ public enum MessageGroup
         return switch (message.kind())
         {
             case ORDER -> ofOrderCommand(message.templateId());
-            case ADMIN -> KillDecoder.TEMPLATE_ID == message.templateId() ? EXITS : ORDERS;
+            case ADMIN -> KillDecoder.TEMPLATE_ID == message.templateId() ? KILLS : ORDERS;
             case RESUME -> RESUMES;
-            case QUERY, UNKNOWN -> QUERIES;
+            case QUERY -> bringsFunds(message.templateId()) ? FUNDS : QUERIES;
+            case UNKNOWN -> QUERIES;
         };
+    }
+
+    private static boolean bringsFunds(final int templateId)
+    {
+        return SendFundsDecoder.TEMPLATE_ID == templateId || AwaitFundsDecoder.TEMPLATE_ID == templateId;
     }
 
     private static MessageGroup ofOrderCommand(final int templateId)
@@ -44,6 +56,6 @@ public enum MessageGroup
     /** Whether its messages have a clientSeq. A client asks the others again if they get no answer. */
     public boolean isOfCommands()
     {
-        return QUERIES != this && RESUMES != this;
+        return QUERIES != this && FUNDS != this && RESUMES != this;
     }
 }

@@ -53,10 +53,11 @@ public final class Throttling
             IDS == buffer.getInt(offset + MessageHeaderDecoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** A command was executed. */
-    public void onAnswered(final Participant sender, final InboundMessage command, final RejectReason reason)
+    /** A command was executed, or found to repeat an earlier one by its key. */
+    public void onAnswered(
+        final Participant sender, final InboundMessage command, final RejectReason reason, final boolean isRepeat)
     {
-        if (RejectReason.NONE == reason && isWorthItsRoom(command))
+        if (RejectReason.NONE == reason && !isRepeat && isWorthItsRoom(command))
         {
             output.onUsefulCommand(command.onBehalfOf(sender.participantId()));
         }
