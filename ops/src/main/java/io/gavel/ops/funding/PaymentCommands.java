@@ -89,10 +89,13 @@ final class PaymentCommands
             "about to pay a withdrawal. The trader can then no longer cancel it.")
     static final class Take extends OnWithdrawal
     {
+        @Option(names = "--again", description = "Succeed although it is taken already. You know that it is unpaid.")
+        private boolean isAgain;
+
         @Override
         protected Change change()
         {
-            return FundingChanges.take(paymentId);
+            return isAgain ? FundingChanges.takeAgain(paymentId) : FundingChanges.take(paymentId);
         }
     }
 

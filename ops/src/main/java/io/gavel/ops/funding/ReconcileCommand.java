@@ -72,9 +72,12 @@ final class ReconcileCommand extends OperatorCommand
     @Option(names = "--custodian", paramLabel = "NAME", description = "FILE is the list of this custodian.")
     private String custodian;
 
-    @Option(names = "--end", description = "The list is whole: end its owner's part of the wait. Without --own " +
-        "or --custodian, an operator ends the wait for everybody.")
+    @Option(names = "--end", description = "The list is whole: end its owner's part of the wait.")
     private boolean ends;
+
+    @Option(names = "--everybody", description = "With --end: FILE has all payments, also those that staff has " +
+        "made or declined by hand. End the wait for everybody.")
+    private boolean isOfEverybody;
 
     private WaitingChanges proposed;
 
@@ -85,6 +88,8 @@ final class ReconcileCommand extends OperatorCommand
         {
             throw new IllegalArgumentException("give --own or --custodian, not both");
         }
+        output.refuseIf(isOfEverybody && (!ends || isOwn || custodian != null),
+            "--everybody belongs to --end, without --own or --custodian");
         output.checkReadable(file.toString(), file);
     }
 
@@ -103,6 +108,9 @@ final class ReconcileCommand extends OperatorCommand
         final FundedAsset funded = FundingCommand.requireFunded(client, symbol);
         final List<CustodianList.Row> rows = read(client, funded);
         requireBehaviour(client, funded, rows);
+        final boolean endsAllParts = ends && !isOwn && custodian == null && sender.role() != Role.CUSTODIAN;
+        output.refuseIf(endsAllParts && funded.awaitsStaff() && !isOfEverybody,
+            "say whose list this is: --custodian NAME, --own for that of staff, or --everybody; nothing was changed");
         final FundingDesk desk = (isOwn ? client.funding().forStaff() :
             FundingCommand.standingInFor(client, custodian, output).apply(client.funding())).because(operator.why());
         final boolean takesTwo = sender.role() != Role.CUSTODIAN && ProposalChanges.isControlOn(client);

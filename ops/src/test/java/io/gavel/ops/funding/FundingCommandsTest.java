@@ -59,6 +59,8 @@ class FundingCommandsTest extends FundingFixture
 
         says("funding approve " + id + " --participant rita --why called", "is REQUESTED");
         says("funding take " + id + BANK, "is TAKEN");
+        refused("funding take " + id + BANK, "is taken already, and may have been paid");
+        says("funding take --again " + id + BANK, "is TAKEN");
         refused("funding cancel " + id + ALICE, "WRONG_PAYMENT_STATUS");
         says("funding complete " + id + " --reference wire-2 --why test", "is COMPLETED");
 

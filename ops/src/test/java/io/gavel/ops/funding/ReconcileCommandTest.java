@@ -54,7 +54,7 @@ class ReconcileCommandTest extends FundingFixture
             refused("funding take " + paid + BANK, "NOT_RECONCILED");
             final Path wrong = Files.writeString(folder.resolve("wrong.csv"),
                 "status,account,amount,reference\nCREDITED,2,50,wire-2\nCREDITED,2,1,wire-1\n");
-            refused("funding reconcile USD " + wrong + " --end --why restore", "line 3: REFERENCE_REUSED");
+            refused("funding reconcile USD " + wrong + " --end --everybody --why restore", "line 3: REFERENCE_REUSED");
             Files.writeString(wrong, "status,account,amount,reference,trader\n" +
                 "CREDITED,2,50,wire-2,alice\nCREDITED,2,70,wire-3,bob\n");
             refused("funding reconcile USD " + wrong + " --why restore", "line 3: account 2 does not belong to bob");
@@ -68,12 +68,13 @@ class ReconcileCommandTest extends FundingFixture
             assertEquals(unpaid, first.at("/unpaid/0/paymentId").asString());
             assertEquals(1, first.path("unpaid").size());
             says("funding terms", "wait after a restore");
-            says(reconcile + " --end", "withdrawals of USD go on");
+            assertTrue(run(reconcile + " --end").err().contains("say whose list this is"));
+            says(reconcile + " --end --everybody", "withdrawals of USD go on");
 
             says("account show 2", "USD 949.00 222.00 727.00");
             refused("funding take " + paid + BANK, "WRONG_PAYMENT_STATUS");
             assertEquals(lost, withdraw("200", "lost"));
-            says("funding take " + lost + BANK, "is TAKEN");
+            says("funding take --again " + lost + BANK, "is TAKEN");
             says("funding complete " + lost + " --reference out-2" + BANK, "is COMPLETED");
             says("funding take " + unpaid + BANK, "is TAKEN");
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertFalse(done("status").contains(WARNING)));
@@ -113,7 +114,7 @@ class ReconcileCommandTest extends FundingFixture
 
             says("funding withdraw 400 USD token-1 --id rent" + ALICE, "is COMPLETED");
             says("funding withdraw 10 USD token-1 --id declined" + ALICE, "is DECLINED");
-            says("funding take " + taken + BANK, "is TAKEN");
+            says("funding take --again " + taken + BANK, "is TAKEN");
             final String repeat = withdraw("15", "forgotten");
             says(reconcile("USD", "COMPLETED,2,15,out-2," + forgotten + ",1,forgotten,token-1") + " --own --end",
                 "withdrawals of USD go on");

@@ -41,10 +41,34 @@ public final class FundingChanges
             "Its amount and its fee are available to the trader again.", desk -> desk.decline(paymentId));
     }
 
+    /** The venue accepts a repeat under the same logon. A colleague must not be told to pay as well. */
     public static Change take(final long paymentId)
     {
+        return take(paymentId, desk ->
+        {
+            if (VenueOptions.join(desk.payment(paymentId)).status() == PaymentStatus.TAKEN)
+            {
+                throw new CommandFailure(takenAlready(paymentId));
+            }
+            return desk.take(paymentId);
+        });
+    }
+
+    public static String takenAlready(final long paymentId)
+    {
+        return "withdrawal " + paymentId + " is taken already, and may have been paid: don't pay it again";
+    }
+
+    /** The same for one that may be taken already. */
+    public static Change takeAgain(final long paymentId)
+    {
+        return take(paymentId, desk -> desk.take(paymentId));
+    }
+
+    private static Change take(final long paymentId, final Function<FundingDesk, CompletableFuture<AdminReport>> call)
+    {
         return change("Withdrawal " + paymentId + " will be taken.",
-            "The trader can no longer cancel it. Pay it once, then complete it.", desk -> desk.take(paymentId));
+            "The trader can no longer cancel it. Pay it once, then complete it.", call);
     }
 
     public static Change complete(final long paymentId, final String reference)

@@ -83,12 +83,10 @@ final class PaymentActions
         return plan(call, payment, FundingChanges.decline(payment.paymentId()), null);
     }
 
-    // The venue accepts a repeated take. A colleague with an old page must not be told to pay as well.
     private static Plan take(final Call call) throws InterruptedException
     {
         final Payment payment = payment(call);
-        ApiException.check(payment.status() != PaymentStatus.TAKEN,
-            "withdrawal " + payment.paymentId() + " is taken already, and may have been paid: don't pay it again");
+        ApiException.check(payment.status() != PaymentStatus.TAKEN, FundingChanges.takenAlready(payment.paymentId()));
         return plan(call, payment, FundingChanges.take(payment.paymentId()), "take " + payment.paymentId());
     }
 
