@@ -2,9 +2,14 @@ package io.gavel.cluster;
 
 import io.gavel.cluster.backup.Backup;
 import io.gavel.cluster.backup.BackupContext;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -57,6 +62,21 @@ class QuietVenueBackupTest
         }
 
         assertEquals(cluster.statusLong(0, "eventPosition"), backup.status().eventPosition());
+    }
+
+    @Test
+    void shouldLetOnlyItsOwnerReadTheLog() throws IOException
+    {
+        try (Backup backup = launch(dir.resolve("private")))
+        {
+            awaitCaughtUp(backup);
+        }
+
+        for (final String folder : List.of("private/archive", "private/cluster"))
+        {
+            final Set<PosixFilePermission> rights = Files.getPosixFilePermissions(dir.resolve(folder));
+            assertEquals("rwx------", PosixFilePermissions.toString(rights), folder);
+        }
     }
 
     private void beginAndResume(final int rounds)

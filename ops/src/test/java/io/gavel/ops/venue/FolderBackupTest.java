@@ -4,6 +4,7 @@ import io.gavel.format.DiskPace;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.ops.Run;
+import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.seal.SealKeys;
 import io.gavel.ops.seal.SealedFile;
 import io.gavel.syncs.UnsyncedBytes;
@@ -20,10 +21,12 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What {@code init --backup} writes, what the backup seals of a folder, and what {@code recover} makes of that. */
@@ -106,6 +109,40 @@ class FolderBackupTest
         assertEquals(17 << 20, Files.size(dir.resolve("new/data/console/audit.db")));
         assertEquals(5, read(dir.resolve("new/data/client-gateway/given-ids.db")));
         assertFalse(Files.exists(dir.resolve("new/data/client-gateway/records.db")));
+    }
+
+    @Test
+    void shouldTellOfACopyThatHangs() throws Exception
+    {
+        ok("init ~/venue --nodes 1 --backup ~/backup");
+        final Path audit = Files.createDirectories(dir.resolve("venue/data/console")).resolve("audit.db");
+        write(audit, 7);
+        final AtomicLong nowNs = new AtomicLong();
+        final FolderBackup backup = new FolderBackup(dir.resolve("venue"), dir.resolve("backup"), nowNs::get, _ -> {});
+        assertEquals(List.of(), backup.round());
+
+        Files.write(audit, new byte[17 << 20]);
+        assertEquals(List.of(), backup.round());
+        nowNs.set(TimeUnit.MINUTES.toNanos(61));
+
+        assertTrue(backup.round().toString().contains("under way for over an hour"));
+    }
+
+    @Test
+    void shouldNotTakeAMountPointWithoutItsDiskForANewBackup() throws Exception
+    {
+        ok("init ~/venue --nodes 1 --backup ~/backup");
+        final FolderBackup running = backup(dir.resolve("venue"), dir.resolve("backup"));
+        assertEquals(List.of(), running.round());
+        Files.move(dir.resolve("backup"), dir.resolve("unmounted"));
+
+        assertTrue(running.round().toString().contains("mount its disk"));
+        assertTrue(assertThrows(CommandFailure.class, () -> backup(dir.resolve("venue"), dir.resolve("backup")))
+            .getMessage().contains("mount its disk"));
+        assertFalse(Files.exists(dir.resolve("backup")));
+
+        Files.delete(dir.resolve("venue/data/backup.id"));
+        assertEquals(List.of(), backup(dir.resolve("venue"), dir.resolve("backup")).round());
     }
 
     @Test

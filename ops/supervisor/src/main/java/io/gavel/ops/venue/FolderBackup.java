@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -46,6 +47,7 @@ public final class FolderBackup
     // A large ledger must not keep the disks busy.
     private static final int PAUSE_PER_COPY_TIME = 20;
     private static final long LARGE_BYTES = 16 << 20;
+    private static final long COPY_NS_MAX = TimeUnit.HOURS.toNanos(1);
 
     private final VenueFolder folder;
     private final Path sealed;
@@ -53,7 +55,8 @@ public final class FolderBackup
     private final LongSupplier nanoClock;
     private final Executor largeFiles;
     private final Map<Path, Copy> copies = new ConcurrentHashMap<>();
-    private final Set<Path> underWay = ConcurrentHashMap.newKeySet();
+    // When each was begun.
+    private final Map<Path, Long> underWay = new ConcurrentHashMap<>();
 
     /**
      * The times and sizes of the files when they were copied, and when they may be copied again.
@@ -92,6 +95,18 @@ public final class FolderBackup
                 folder + " has no " + BackupSetup.PUBLIC_KEY + ": expected a folder of ./gavel init --backup");
         }
         key = SealKeys.readPublic(folder.resolve(BackupSetup.PUBLIC_KEY));
+        requireOwnDisk();
+    }
+
+    // A mount point without its disk looks like any blank directory, and a copy there would be lost with the machine.
+    private void requireOwnDisk()
+    {
+        final Path own = folder.data().resolve(MACHINE_ID);
+        if (Files.exists(own) && !Files.exists(sealed.resolve(MACHINE_ID)))
+        {
+            throw new CommandFailure(sealed.getParent() + " lacks the backup that this machine has begun: mount its " +
+                "disk. To begin a new backup there, delete " + own);
+        }
     }
 
     /** Copies what has changed and is due. Gives a sentence on each thing that it could not copy. */
@@ -128,18 +143,16 @@ public final class FolderBackup
 
     private void claim() throws IOException
     {
+        requireOwnDisk();
         final Path own = Secrets.directory(folder.data()).resolve(MACHINE_ID);
         final Path stored = Secrets.directory(sealed).resolve(MACHINE_ID);
-        if (!Files.exists(own))
-        {
-            Secrets.write(own, Secrets.random());
-        }
         if (!Files.exists(stored))
         {
             copies.clear();
-            Secrets.write(stored, Files.readString(own));
+            Secrets.write(stored, Secrets.random());
+            Secrets.write(own, Files.readString(stored));
         }
-        if (Files.mismatch(own, stored) >= 0)
+        if (!Files.exists(own) || Files.mismatch(own, stored) >= 0)
         {
             throw new CommandFailure(sealed + " is of another machine, so nothing is sealed: take it over by " +
                 "./gavel recover, or move it away");
@@ -201,7 +214,7 @@ public final class FolderBackup
 
     private void copy(final Path target, final List<Path> sources, final Sealing sealing) throws IOException
     {
-        if (isDue(copies.get(target), sources) && underWay.add(target))
+        if (isDue(copies.get(target), sources) && underWay.putIfAbsent(target, nanoClock.getAsLong()) == null)
         {
             final boolean isLarge = sources.stream().mapToLong(file -> file.toFile().length()).sum() > LARGE_BYTES;
             final Executor thread = isLarge ? largeFiles : Runnable::run;
@@ -212,9 +225,14 @@ public final class FolderBackup
         {
             throw last.failure;
         }
-        if (underWay.contains(target) && !Files.exists(target))
+        final Long begunNs = underWay.get(target);
+        if (begunNs != null && !Files.exists(target))
         {
             throw new IOException("the first copy of " + sources.getFirst() + " is still being made");
+        }
+        if (begunNs != null && nanoClock.getAsLong() - begunNs > COPY_NS_MAX)
+        {
+            throw new IOException("the copy of " + sources.getFirst() + " has been under way for over an hour");
         }
     }
 
