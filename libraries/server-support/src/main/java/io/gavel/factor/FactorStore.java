@@ -29,15 +29,15 @@ public interface FactorStore
     boolean replace(String owner, Row next, String news);
 
     /**
-     * Whether the use of a recovery code gives the enrolment a new id. A store that keeps that id elsewhere too can
-     * then tell a row that was put back from an older copy.
+     * Whether using or replacing recovery codes gives the enrolment a new id. A store that keeps that id elsewhere too
+     * can then tell a row that was put back from an older copy.
      */
     default boolean renewsIdOnRecovery()
     {
         return false;
     }
 
-    /** Whether two ids stand for the same factors, and differ at most by recovery codes that were used. */
+    /** Whether two ids stand for the same factors, and differ at most by their recovery codes. */
     static boolean areOfSameFactors(final long one, final long other)
     {
         return one != 0 && other != 0 && (one & SAME_FACTORS) == (other & SAME_FACTORS);

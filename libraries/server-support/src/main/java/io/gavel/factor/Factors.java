@@ -202,11 +202,16 @@ public final class Factors
             {
                 throw wrong("expected your app's six digits, or a recovery code that you have not used");
             }
+            outdateOlderCopies();
+            return "a recovery code, which leaves " + his.recoveryHashes.size();
+        }
+
+        private void outdateOlderCopies()
+        {
             if (store.renewsIdOnRecovery())
             {
                 enrolment = Enrolment.newId() & ~FactorStore.SAME_FACTORS | enrolment & FactorStore.SAME_FACTORS;
             }
-            return "a recovery code, which leaves " + his.recoveryHashes.size();
         }
 
         /** Its challenge is the right to add one factor of either kind. */
@@ -266,6 +271,7 @@ public final class Factors
             requireFresh();
             ApiException.check(!his.factors.isEmpty(), "add a second factor first");
             final List<String> codes = his.newRecoveryCodes();
+            outdateOlderCopies();
             change("Made new recovery codes.");
             return Map.of("recoveryCodes", codes);
         }

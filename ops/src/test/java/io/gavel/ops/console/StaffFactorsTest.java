@@ -124,6 +124,48 @@ class StaffFactorsTest
     }
 
     @Test
+    void shouldGiveAConsoleThatWasAwayAllFactorsAndLogOnBesideAWrongList(@TempDir final Path dir) throws IOException
+    {
+        final Path peers = Files.writeString(dir.resolve("consoles.txt"), "");
+        venue.console.close();
+        final Console.Settings first = venue.settings(6);
+        first.factorPeers = peers;
+        venue.console = new Console(first);
+        final Visitor olga = enrol(new Visitor(venue.console).logOn("olga"));
+        final long enrolled = new FactorTable(first).enrolmentInUse("olga");
+        json(step(olga, "recovery-codes"));
+        final FactorTable.Copy newest = new FactorTable(first).copy("olga");
+        assertTrue(newest.row().enrolment() != enrolled, "an older row with more logons could win");
+
+        final Console.Settings standby = venue.settings(5);
+        try (Console second = new Console(standby))
+        {
+            Files.writeString(peers, second.url());
+            venue.console.shareFactors();
+            assertEquals(newest, new FactorTable(standby).copy("olga"));
+        }
+
+        Files.writeString(peers, "host2");
+        venue.now = venue.now.plusSeconds(60);
+        json(prove(waiting(venue.console)));
+        venue.console.shareFactors();
+        assertTrue(venue.console.warnings().toString().contains("and not host2"));
+        assertEquals(List.of(), venue.console.problems());
+    }
+
+    @Test
+    void shouldNotCountAsHealthyWhileTheVenueRefusesItsOwnLogon() throws IOException
+    {
+        final Console.Settings settings = venue.settings(5);
+        settings.ownPassword = "wrong".toCharArray();
+        try (Console second = new Console(settings))
+        {
+            await().atMost(Duration.ofSeconds(30))
+                .until(() -> second.problems().toString().contains("refuses its own logon"));
+        }
+    }
+
+    @Test
     void shouldKeepOnlyTheNewestCopyOfAPersonsFactors()
     {
         final Console.Settings settings = venue.settings(4);

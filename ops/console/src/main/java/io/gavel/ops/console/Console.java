@@ -33,12 +33,14 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A running console. It starts whether the venue and the identity provider answer or not. */
 public final class Console implements Monitored, AutoCloseable
 {
     private static final System.Logger LOGGER = System.getLogger(Console.class.getName());
     private static final int AUDIT_SECONDS = 60;
+    private static final int SHARING_SECONDS = 30;
 
     private final ScheduledExecutorService chores =
         Executors.newScheduledThreadPool(4, task -> new Thread(task, "console-chores"));
@@ -52,6 +54,7 @@ public final class Console implements Monitored, AutoCloseable
     private final OwnLogon ownLogon;
     private final SingleSignOn singleSignOn;
     private final FactorRoutes factors;
+    private final FactorPeers peers;
     private final WebServer server;
 
     /** How a console runs. Venue and directory have no default. Settings serve one console. */
@@ -129,6 +132,7 @@ public final class Console implements Monitored, AutoCloseable
             ownLogon = settings.ownPassword == null ? null : new OwnLogon(settings);
             singleSignOn = settings.singleSignOn == null ? null : new SingleSignOn(settings, sessions, ownLogon, audit);
             factors = settings.factors == null ? null : new FactorRoutes(settings, ownLogon, sessions, audit);
+            peers = settings.factors == null ? null : new FactorPeers(settings);
             addViews(settings);
             // The routes count people apart from their address, so that a flood from there does not stop them.
             final int requestsPerSecond = settings.requestsPerSecond;
@@ -151,6 +155,7 @@ public final class Console implements Monitored, AutoCloseable
         if (factors != null)
         {
             every(1, factors::tend);
+            every(SHARING_SECONDS, this::shareFactors);
         }
         if (singleSignOn != null)
         {
@@ -162,6 +167,12 @@ public final class Console implements Monitored, AutoCloseable
     void checkProvider() throws InterruptedException
     {
         singleSignOn.watch.check();
+    }
+
+    /** One round of sending everybody's second factors to the other consoles. */
+    void shareFactors()
+    {
+        peers.shareAll();
     }
 
     /** In the order of the navigation. */
@@ -244,7 +255,18 @@ public final class Console implements Monitored, AutoCloseable
     @Override
     public List<String> problems()
     {
-        return audit.problem().map(fault -> "nobody can log on or act there, as " + fault).stream().toList();
+        final Stream<String> ofLogons = Stream.concat(
+            Optional.ofNullable(ownLogon).flatMap(OwnLogon::problem).stream(),
+            Optional.ofNullable(peers).flatMap(FactorPeers::problem).stream());
+
+        return Stream.concat(audit.problem().map(fault -> "nobody can log on or act there, as " + fault).stream(),
+            ofLogons.map(fault -> "people can't log on there, as " + fault)).toList();
+    }
+
+    @Override
+    public List<String> warnings()
+    {
+        return peers == null ? List.of() : peers.warnings();
     }
 
     @Override

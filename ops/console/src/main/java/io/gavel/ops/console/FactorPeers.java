@@ -21,15 +21,18 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * Shares a person's second factors with the other consoles, before and after each use. One request sends this console's
- * copy and brings back the other's, and both keep the newer. A console that is down catches up at the next use, and
- * stops nobody. For any thread.
+ * copy and brings back the other's, and both keep the newer. A console that is down stops nobody, and catches up
+ * at the next use or round. For any thread.
  */
 final class FactorPeers
 {
@@ -45,6 +48,12 @@ final class FactorPeers
     private final Path list;
     private final Path certificates;
     private final String authorization;
+    // The consoles that have refused the last request, by host and port.
+    private final Set<String> refusing = ConcurrentHashMap.newKeySet();
+    private volatile List<URI> addresses;
+    // Null while the list can be read.
+    private volatile String listFault;
+    private volatile boolean isTableAway;
 
     /** Refuses a list that can't be read. It is read again at each use, as hosts come and go. */
     FactorPeers(final Console.Settings settings)
@@ -53,10 +62,54 @@ final class FactorPeers
         list = settings.factorPeers;
         certificates = settings.venue.certificates();
         authorization = "Bearer " + settings.factors.peerToken();
-        addresses();
+        addresses = readList();
     }
 
-    private List<URI> addresses()
+    /** Shares everybody's factors, so that a console has them before it is needed. */
+    void shareAll()
+    {
+        try
+        {
+            reloadList();
+            table.names().forEach(this::share);
+            isTableAway = false;
+        }
+        catch (final ApiException e)
+        {
+            isTableAway = true;
+            throw e;
+        }
+    }
+
+    /** A clause for an operator, if the last round could not use the table. */
+    Optional<String> problem()
+    {
+        return Optional.of("its database of second factors does not answer").filter(_ -> isTableAway);
+    }
+
+    /** Clauses for an operator. A console that does not answer has a health of its own. */
+    List<String> warnings()
+    {
+        return Stream.concat(Stream.ofNullable(listFault), addresses.stream().map(URI::getAuthority)
+            .filter(refusing::contains).map(peer -> peer + " refuses its second factors: give both the same key"))
+            .toList();
+    }
+
+    // A list that is being replaced, or is wrong, must not keep people from logging on.
+    private void reloadList()
+    {
+        try
+        {
+            addresses = readList();
+            listFault = null;
+        }
+        catch (final CommandFailure e)
+        {
+            listFault = e.getMessage();
+        }
+    }
+
+    private List<URI> readList()
     {
         if (list == null)
         {
@@ -90,7 +143,7 @@ final class FactorPeers
     /** Returns once each other console has answered, or has failed to. */
     void share(final String name)
     {
-        final List<URI> addresses = addresses();
+        reloadList();
         if (addresses.isEmpty())
         {
             return;
@@ -119,16 +172,21 @@ final class FactorPeers
         return (certificates == null ? client : client.sslContext(Gateways.trusting(certificates))).build();
     }
 
-    private static CompletableFuture<Optional<Copy>> exchange(final HttpClient client, final HttpRequest request)
+    private CompletableFuture<Optional<Copy>> exchange(final HttpClient client, final HttpRequest request)
     {
         return client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), ANSWER_BYTES_MAX))
             .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).thenApply(answer ->
             {
+                if (answer.statusCode() == 403)
+                {
+                    refusing.add(request.uri().getAuthority());
+                }
                 if (answer.statusCode() != 200)
                 {
                     throw new IllegalStateException("it answers with the status " + answer.statusCode() +
                         ": give it the same --factor-key-file");
                 }
+                refusing.remove(request.uri().getAuthority());
                 return Optional.of(parse(answer.body()));
             })
             .exceptionally(failure ->

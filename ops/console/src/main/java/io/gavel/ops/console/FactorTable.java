@@ -89,6 +89,12 @@ final class FactorTable
             "WHERE name = ?", List.of(name))).stream().findAny();
     }
 
+    /** Of all for whom the venue has ever taken an enrolment. */
+    List<String> names()
+    {
+        return run(connection -> Sql.list(connection, row -> row.getString(1), "SELECT name FROM taken", List.of()));
+    }
+
     /** The enrolment that the venue last took for him. */
     Copy copy(final String name)
     {

@@ -9,6 +9,7 @@ import io.gavel.schema.LogonKind;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Feature;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The console's own session with the venue, by which it vouches for people. For any thread. */
@@ -58,6 +59,12 @@ final class OwnLogon implements AutoCloseable
                 ": it needs its password, the kind " + LogonKind.CONSOLE + ", and a --connection to itself");
         }
         return self.clientOfAnyShard().operator().because(why).staff();
+    }
+
+    /** A clause for an operator, while the venue refuses it. */
+    Optional<String> problem()
+    {
+        return Optional.of("the venue refuses its own logon " + self.name()).filter(_ -> self.isEnded());
     }
 
     /** Of shard 0, which decides how staff log on. */
