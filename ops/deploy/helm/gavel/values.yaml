@@ -93,6 +93,8 @@ clientGateways:
   drainSeconds: 15
   # A Secret with tls.crt and tls.key, and ca.crt if there are several groups. Empty for the venue's own authority.
   tlsSecret: ""
+  # With tlsSecret: an https address that it names, at which the console and the commands reach these gateways.
+  url: ""
   # The names and addresses by which clients come, for the certificate of the venue's own authority.
   hosts: []
   # Serves without TLS on the same ports too, for a proxy that ends TLS.

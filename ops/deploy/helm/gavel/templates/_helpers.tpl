@@ -88,6 +88,8 @@ gavel.gateway.url=http://{{ .Release.Name }}-market-data:8080/
 {{- end }}
 gavel.client.gateway.url={{ first $urls }}
 gavel.client.gateway.other.urls={{ rest $urls | join "," }}
+{{- else }}
+gavel.client.gateway.url={{ required "with clientGateways.tlsSecret, set clientGateways.url to an https address that the certificate names" .Values.clientGateways.url }}
 {{- end }}
 {{- with .Values.reporter.database }}
 gavel.reports={{ . }}
@@ -99,6 +101,27 @@ gavel.gateway.url.{{ $id }}=http://{{ $.Release.Name }}-shard{{ $id }}-market-da
 gavel.reports.{{ $id }}={{ . }}
 {{- end }}
 {{- end }}
+{{- end }}
+
+{{/* Takes the root. Gives as JSON the metrics port of each component whose health the nodes pass on. */}}
+{{- define "gavel.processes" -}}
+{{- $ports := dict "client-gateway" 9102 }}
+{{- if .Values.console.enabled }}
+{{- $_ := set $ports "console" 9103 }}
+{{- end }}
+{{- if .Values.backup.enabled }}
+{{- $_ := set $ports "backup" 9104 }}
+{{- end }}
+{{- range $id := until (int (include "gavel.shards" .)) }}
+{{- $_ := set $ports (print (include "gavel.prefix" $id) "market-data") 9101 }}
+{{- if $.Values.reporter.enabled }}
+{{- $_ := set $ports (print (include "gavel.prefix" $id) "reporter") 9106 }}
+{{- end }}
+{{- if $id }}
+{{- $_ := set $ports "courier" 9107 }}
+{{- end }}
+{{- end }}
+{{- toJson $ports }}
 {{- end }}
 
 {{/* The start of a job's script. */}}

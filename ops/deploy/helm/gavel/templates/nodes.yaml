@@ -1,16 +1,18 @@
-{{- /* Takes the name of the nodes' Service. */}}
+{{- /* Takes the name of the nodes' Service, and the value of gavel.processes. */}}
 {{- define "gavel.nodeScript" -}}
 trap 'exit 143' TERM
 address=$(grep -oE '[0-9]+([.][0-9]+){3}' <<<"$POD_IPS") ||
   { echo "a node needs an IPv4 address, and this pod has only $POD_IPS"; exit 2; }
 # A node binds the address of its own name, which may be missing or that of the pod before.
-until getent ahostsv4 "$HOSTNAME.{{ . }}" | grep -qwF "$address"; do
-  echo "waiting until $HOSTNAME.{{ . }} is $address"
+until getent ahostsv4 "$HOSTNAME.{{ first . }}" | grep -qwF "$address"; do
+  echo "waiting until $HOSTNAME.{{ first . }} is $address"
   sleep 1
 done
 (
   umask 077
   {
+    # Not in the ConfigMap, which a pod of the release before reads too.
+    grep -q '^gavel.processes=' /etc/gavel/node.properties || echo "gavel.processes={{ last . }}"
     cat /etc/gavel/node.properties
     echo "gavel.node.id=${HOSTNAME##*-}"
     # Probes come to the pod's first address.
@@ -23,6 +25,15 @@ while grep -qx "${HOSTNAME##*-}" /etc/gavel/held-nodes; do
   sleep 5
 done
 exec gavel "$@"
+{{- end }}
+
+{{- $processes := list }}
+{{- range $component, $port := include "gavel.processes" . | fromJson }}
+{{- $processes = append $processes (printf "%s=%s-%s-health:%v" $component $.Release.Name $component $port) }}
+---
+# The nodes ask one pod of each kind how it is, also one that is not ready.
+{{ include "gavel.service" (dict "root" $ "component" $component "name" (print $component "-health")
+  "ports" (dict "health" $port) "spec" (dict "publishNotReadyAddresses" true)) }}
 {{- end }}
 
 {{- range $id := until (int (include "gavel.shards" .)) }}
@@ -40,7 +51,8 @@ exec gavel "$@"
 {{ include "gavel.server" (dict "root" $ "component" $component "values" $.Values.nodes
   "replicas" $.Values.nodes.count "labels" (printf "gavel/nodes: '%v'" $.Values.nodes.count) "hasBudget" true
   "set" (dict "updateStrategy" (dict "type" "OnDelete")) "spec" $spec
-  "script" (include "gavel.nodeScript" (print $.Release.Name "-" $component)) "args" (list "node" "--config" "/tmp/node.properties")
+  "script" (include "gavel.nodeScript" (list (print $.Release.Name "-" $component) (join "," $processes)))
+  "args" (list "node" "--config" "/tmp/node.properties")
   "prefix" $prefix "files" (list "node.properties" "held-nodes" "venue.properties") "restartOn" (toJson $.Values.nodes.settings)
   "secrets" (dict "gavel.operator.verifier" "operator.verifier" "gavel.follower.key" "follower.key")
   "optionalSecrets" (dict "gavel.follower.key.previous" "follower.key.previous"

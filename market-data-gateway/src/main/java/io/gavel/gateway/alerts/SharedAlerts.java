@@ -119,10 +119,10 @@ public final class SharedAlerts implements Alerts, TradeListener
         return matcher.parts();
     }
 
-    /** Any thread: a clause for an operator, if the thread that looks at trades has ended or is blocked. */
+    /** Any thread: a clause for an operator, if its database fails, or its thread has ended or is blocked. */
     public Optional<String> problem()
     {
-        return runner.problem();
+        return runner.problem().or(() -> Optional.of("its database of alerts fails").filter(_ -> !store.isUp()));
     }
 
     /** Adds its metrics. */

@@ -121,6 +121,19 @@ class ChartTest
     }
 
     @Test
+    void shouldTellTheNodesOfEachKindOfProcess() throws IOException, InterruptedException
+    {
+        final Map<String, JsonNode> objects = render("clientGateways.tlsSecret=own", "clientGateways.url=https://x/");
+
+        for (final String each : List.of("client-gateway", "market-data", "console", "reporter", "backup"))
+        {
+            final int port = objects.get("Service v-" + each + "-health").at("/spec/ports/0/port").asInt();
+            assertTrue(objects.get("StatefulSet v-node").toString().contains(each + "=v-" + each + "-health:" + port));
+        }
+        assertTrue(objects.get("ConfigMap v-files").toString().contains("gavel.client.gateway.url=https://x/"));
+    }
+
+    @Test
     void shouldGiveEachShardItsOwnNodesAndFollowers() throws IOException, InterruptedException
     {
         final Map<String, JsonNode> objects = render("shards=2", "reporter.database=" + DATABASE,
@@ -229,7 +242,8 @@ class ChartTest
     void shouldMakeNoSecretsWhereAllAreNamed() throws IOException, InterruptedException
     {
         final String all =
-            render("secrets.existing=mine", "clientGateways.tlsSecret=public", "console.tlsSecret=staff").toString();
+            render("secrets.existing=mine", "clientGateways.tlsSecret=public", "clientGateways.url=https://api.test/",
+            "console.tlsSecret=staff").toString();
 
         Stream.of("v-secrets", "-tls\"", "Role").forEach(word -> assertFalse(all.contains(word), word));
         Stream.of("\"mine\"", "\"public\"", "\"staff\"").forEach(word -> assertTrue(all.contains(word), word));

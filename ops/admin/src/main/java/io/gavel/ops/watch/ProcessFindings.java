@@ -4,6 +4,7 @@ import io.gavel.cluster.config.OtherProcesses;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.venue.HttpAnswer;
+import io.gavel.ops.venue.NodeStatus;
 import io.gavel.venue.Members;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
@@ -30,12 +32,16 @@ final class ProcessFindings
     {
     }
 
-    /** Asks all nodes at once that have told their status. Several may know of the same process. */
+    /** Asks all nodes at once that have told their status, and the standby region's. Several may know of a process. */
     static List<ProcessHealth> ask(final VenueStatus status) throws InterruptedException
     {
-        final List<FutureTask<List<ProcessHealth>>> asked = status.members().nodes().stream()
+        final Stream<FutureTask<List<ProcessHealth>>> ofMembers = status.members().nodes().stream()
             .filter(node -> status.nodes().get(node.nodeId()).isPresent())
-            .map(node -> Question.begin(() -> ask(node))).toList();
+            .map(node -> Question.begin(() -> ask(node).orElse(List.of(silent(node)))));
+        // A standby that is silent has a finding of its own, unless only this machine can't reach it.
+        final Stream<FutureTask<List<ProcessHealth>>> ofStandby =
+            standby(status).map(node -> Question.begin(() -> ask(node).orElse(List.of())));
+        final List<FutureTask<List<ProcessHealth>>> asked = Stream.concat(ofMembers, ofStandby).toList();
         final Map<List<String>, ProcessHealth> byPlace = new LinkedHashMap<>();
         for (final FutureTask<List<ProcessHealth>> answer : asked)
         {
@@ -46,18 +52,30 @@ final class ProcessFindings
         return List.copyOf(byPlace.values());
     }
 
-    private static List<ProcessHealth> ask(final Members.Node node) throws InterruptedException
+    private static Stream<Members.Node> standby(final VenueStatus status)
+    {
+        return status.answers().stream().filter(NodeStatus::isLeader).limit(1)
+            .map(leader -> leader.document().path("standby").asString("")).filter(text -> !text.isEmpty())
+            .flatMap(text -> Members.parse(text).nodes().stream());
+    }
+
+    private static ProcessHealth silent(final Members.Node node)
+    {
+        return new ProcessHealth(node.host(), "node" + node.nodeId(), ProcessHealth.State.FAILING,
+            List.of("it does not tell how the other processes are"), List.of());
+    }
+
+    private static Optional<List<ProcessHealth>> ask(final Members.Node node) throws InterruptedException
     {
         final URI uri = URI.create("http://" + node.host() + ":" + node.statusPort() + OtherProcesses.PATH);
         try
         {
             // A node of an earlier release answers with an error that has no processes.
-            return read(node, Output.JSON.readTree(HttpAnswer.get(uri, TIMEOUT).body()));
+            return Optional.of(read(node, Output.JSON.readTree(HttpAnswer.get(uri, TIMEOUT).body())));
         }
         catch (final IOException | JacksonException e)
         {
-            return List.of(new ProcessHealth(node.host(), "node" + node.nodeId(), ProcessHealth.State.FAILING,
-                List.of("it does not tell how the other processes are"), List.of()));
+            return Optional.empty();
         }
     }
 
