@@ -27,6 +27,7 @@ import io.netty.handler.ssl.SslContext;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,6 +114,9 @@ public final class GatewayContext
     /** Whether to make {@code self-signed.p12} in the data directory, and serve with and without TLS on one port. */
     public static final String TLS_SELF_SIGNED = "gavel.gateway.tls.self.signed";
 
+    /** Whether a proxy ends TLS, so that the users' tokens may come without it from another machine. */
+    public static final String TLS_PROXY = "gavel.gateway.tls.proxy";
+
     /** File of the users who may have alerts; none for nobody. */
     public static final String USERS = "gavel.gateway.users";
 
@@ -136,7 +140,7 @@ public final class GatewayContext
         AERON_DIR, CONNECTIONS_MAX, REQUESTS_PER_SECOND, USER_REQUESTS_PER_SECOND, SUBSCRIPTIONS_MAX,
         MESSAGES_PER_SECOND, STALE_SECONDS_MAX, TLS_CERTIFICATE, TLS_KEY, TLS_SELF_SIGNED, USERS, ALERTS_MAX, FEEDS,
         WEBHOOK_NETWORKS, METRICS_HOST, METRICS_PORT, HISTORY_SIZE, CONSUMER, FOLLOWER_KEY, DRAIN,
-        ALERTS_URL, NOTIFIER));
+        ALERTS_URL, NOTIFIER, TLS_PROXY));
 
     private final Properties properties = new Properties();
     private final Settings settings = new Settings(properties::getProperty, GatewayContext::refusal);
@@ -275,6 +279,7 @@ public final class GatewayContext
         }
         alertsMax = settings.number(ALERTS_MAX, 1_000_000, 0, 100_000_000, "1 to 100000000");
         users = users();
+        requireTlsForTokens();
         notifier = notifier();
         feeds = settings.text(FEEDS, "").isEmpty() ? FeedsFile.NONE : FeedsFile.read(path(FEEDS, ""));
         credentials = followerCredentials();
@@ -325,6 +330,18 @@ public final class GatewayContext
         }
         return hasFiles ? Certificates.ofFiles(path(TLS_CERTIFICATE, ""), path(TLS_KEY, "")) :
             isSelfSigned ? Certificates.selfSigned(dataDir, httpHost()) : null;
+    }
+
+    private void requireTlsForTokens()
+    {
+        final boolean isBehindProxy = settings.bool(TLS_PROXY, "false");
+        final boolean isExposed = null == http.tls() && !isBehindProxy && null != users &&
+            !UncheckedIo.call(() -> InetAddress.getByName(httpHost())).isLoopbackAddress();
+        if (isExposed)
+        {
+            throw new GatewayConfigurationException("the tokens of " + USERS + " would cross the network in clear: " +
+                "set " + TLS_CERTIFICATE + ", or " + TLS_PROXY + "=true if a proxy ends TLS");
+        }
     }
 
     private Users users()

@@ -1,5 +1,6 @@
 package io.gavel.gateway;
 
+import io.gavel.gateway.alerts.Users;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;
 import org.junit.jupiter.api.Tag;
@@ -63,6 +64,18 @@ class GatewayContextTest
         assertEquals(0, context.httpPort());
         assertTrue(Files.isDirectory(directory.resolve("deep/data")));
         assertEquals("", context.aeronDir());
+    }
+
+    @Test
+    void shouldTakeNoTokensFromANetworkInClear() throws IOException
+    {
+        final String exposed = "gavel.members=" + MEMBERS + "\ngavel.gateway.http.host=0.0.0.0\n" +
+            "gavel.gateway.data.dir=" + directory.resolve("data") + "\n" +
+            "gavel.gateway.users=" + Files.writeString(directory.resolve("users"), Users.line("ann", "token")) + "\n";
+
+        assertTrue(assertThrows(GatewayConfigurationException.class, GatewayContext.load(file(exposed))::conclude)
+            .getMessage().contains("in clear"));
+        GatewayContext.load(file(exposed + "gavel.gateway.tls.proxy=true\n")).conclude();
     }
 
     @Test

@@ -41,7 +41,7 @@ public final class Examples
         fix session list
         fix session remove BOB
         fix logon --for 60s
-        fix logon --to 10.0.0.5:9878 --sender BOB-COPY --password-file copy.password --after 0
+        fix logon --reset --to 10.0.0.5:9878 --sender BOB-COPY --password-file copy.password --after 0
         fix order AAPL buy 10
         fix order AAPL buy 100 300.00 --id first --field 59=1
         fix cancel AAPL buy first

@@ -97,7 +97,12 @@ record GoLiveBackups(Path folder, List<HostPlan> hosts, Instant now)
     private Finding key()
     {
         final Path key = HostPlan.backupKeyIn(folder);
-
+        final Path emergency = HostPlan.emergencyPasswordIn(folder);
+        if (!Files.exists(key) && Files.exists(emergency))
+        {
+            return new Finding("backup's key", Finding.Level.PROBLEM, emergency + " lets whoever has this folder " +
+                "log on without a second factor", "move it to the safe place that has the backup's key");
+        }
         return Files.exists(key) ? new Finding("backup's key", Finding.Level.PROBLEM, key + " would be lost with " +
             "this folder", "move it to a safe place, apart from the venue's machines and from the backup") :
             Finding.ok("backup's key", "it has left the venue's folder");

@@ -40,8 +40,7 @@ import javax.net.ssl.SSLSocketFactory;
 
 /** A command that logs on, sends its requests, shows every message, and logs out. */
 @Command(footer = {"",
-    "This command resets the FIX session's sequence numbers when it logs on, so do not use a session that a",
-    "broker's own FIX engine uses. The exit status is 1 if the logon or a request is rejected."})
+    "The exit status is 1 if the logon or a request is rejected."})
 abstract class Conversation extends GavelCommand
 {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -52,6 +51,10 @@ abstract class Conversation extends GavelCommand
 
     @Option(names = "--to", paramLabel = "HOST:PORT", description = "The gateway's FIX port (default: the demo's).")
     private String address;
+
+    @Option(names = "--reset", description = "Required with --to. The logon resets the session's sequence numbers, " +
+        "and takes the reports that wait for it, so no FIX engine of a broker may use that session.")
+    private boolean resets;
 
     @Option(names = "--sender", paramLabel = "COMPID", description = "SenderCompID (default: the demo's).")
     private String sender;
@@ -111,7 +114,10 @@ abstract class Conversation extends GavelCommand
                 throw output.wrongArgument("'" + request + "': expected 35=TYPE|TAG=VALUE|..., in ASCII");
             }
         }
+        final boolean isDemo = address == null;
         final String[] logon = logonFields();
+        output.refuseIf(!isDemo && !resets, "the logon resets the session, and takes the reports that wait for " +
+            "its engine: give --reset if no broker's engine uses it");
         final MessageText text = new MessageText(version);
         final SessionID session = new SessionID(version.beginString(), sender, target);
         try (Socket socket = new Socket();

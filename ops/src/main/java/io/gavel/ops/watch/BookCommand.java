@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.SSLContext;
 
 /** Shows the book of one instrument, as the gateway has it. */
 @Command(name = "book", description = "Show an instrument's order book. With --live, keep showing it as it changes.")
@@ -55,7 +56,7 @@ public final class BookCommand extends VenueCommand
         output.refuseIf(duration != null && !isLive, "--for belongs to --live");
         final URI gateway = venue.gateways(output).listing(symbol);
         final BookView view = new BookView(symbol, depth);
-        view.snapshot(get(gateway, symbol,
+        view.snapshot(get(gateway, null, symbol,
             "/v1/marketdata/orderBook/L2?depth=" + depth + "&symbol=" + encoded(symbol)));
         if (!isLive)
         {
@@ -99,15 +100,15 @@ public final class BookCommand extends VenueCommand
         return URLEncoder.encode(symbol, StandardCharsets.UTF_8);
     }
 
-    /** The JSON document that a gateway has about a symbol at a path. */
-    static JsonNode get(final URI gateway, final String symbol, final String path)
+    /** The JSON document that a gateway has about a symbol at a path. The trust may be null. */
+    static JsonNode get(final URI gateway, final SSLContext trust, final String symbol, final String path)
         throws IOException, InterruptedException
     {
-        final HttpAnswer response = ask(gateway, path);
+        final HttpAnswer response = ask(gateway, trust, path);
         final JsonNode body = Output.JSON.readTree(response.body());
         if ("UNKNOWN_SYMBOL".equals(body.path("code").asString()))
         {
-            final String meant = Spelling.nearest(symbol, symbols(gateway).stream())
+            final String meant = Spelling.nearest(symbol, symbols(gateway, trust).stream())
                 .map(nearest -> "; did you mean " + nearest + "?").orElse("");
             throw new CommandFailure(body.path("detail").asString() + meant, Errors.WRONG_ARGUMENT, null);
         }
@@ -119,14 +120,15 @@ public final class BookCommand extends VenueCommand
         return body;
     }
 
-    private static List<String> symbols(final URI gateway) throws IOException, InterruptedException
+    private static List<String> symbols(final URI gateway, final SSLContext trust)
+        throws IOException, InterruptedException
     {
         final List<String> symbols = new ArrayList<>();
         String cursor = "";
         do
         {
-            final JsonNode page = Output.JSON.readTree(
-                ask(gateway, "/v1/instruments" + (cursor.isEmpty() ? "" : "?cursor=" + encoded(cursor))).body());
+            final JsonNode page = Output.JSON.readTree(ask(gateway, trust,
+                "/v1/instruments" + (cursor.isEmpty() ? "" : "?cursor=" + encoded(cursor))).body());
             page.path("instruments").forEach(each -> symbols.add(each.path("symbol").asString()));
             cursor = page.path("next").asString("");
         }
@@ -134,11 +136,12 @@ public final class BookCommand extends VenueCommand
         return symbols;
     }
 
-    private static HttpAnswer ask(final URI gateway, final String path) throws InterruptedException
+    private static HttpAnswer ask(final URI gateway, final SSLContext trust, final String path)
+        throws InterruptedException
     {
         try
         {
-            return HttpAnswer.get(gateway.resolve(path), TIMEOUT);
+            return HttpAnswer.get(gateway.resolve(path), TIMEOUT, trust);
         }
         catch (final IOException e)
         {

@@ -61,7 +61,7 @@ public final class TradesCommand extends VenueCommand
 
     private JsonNode wholePage(final URI gateway, final String path) throws IOException, InterruptedException
     {
-        final JsonNode page = BookCommand.get(gateway, symbol, path);
+        final JsonNode page = BookCommand.get(gateway, venue.gateways(output).trust(), symbol, path);
         if (!page.path("missingShards").isEmpty())
         {
             throw new CommandFailure("the market data gateway of shard " + page.at("/missingShards/0") +

@@ -104,6 +104,8 @@ class GoLiveTest
     private void rehearse() throws IOException
     {
         final Path key = Files.move(folder.resolve("backup.key"), home.resolve("safe.key"));
+        assertTrue(misses().contains("backup's key"));
+        Files.move(folder.resolve("secrets/sealed.password"), home.resolve("sealed.password"));
         final String[] rehearsal = {"recover", "--rehearse", "--from=" + home.resolve("backup/127.0.0.1"),
             "--key=" + key, "--to=" + home.resolve("scratch")};
         assertTrue(Run.of(rehearsal).err().contains("the backup still runs"));

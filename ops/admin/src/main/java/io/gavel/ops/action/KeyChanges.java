@@ -17,6 +17,7 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Gives participants API keys. The caller makes a key and shows its secret, so no outcome has one. */
@@ -69,15 +70,25 @@ public final class KeyChanges
         return Optional.empty();
     }
 
-    /** The same from the client gateways of a venue's file, with or without TLS. */
+    /** The same from the client gateways of a venue's file. If that names a certificate, a network needs TLS. */
     public static Optional<String> sealingKey(final VenueFile venue) throws InterruptedException
     {
         final List<URI> gateways =
             Stream.concat(Stream.ofNullable(venue.clientGateway()), venue.otherGroups().stream()).toList();
-        final Optional<String> byTls = venue.certificates() == null ? Optional.empty() :
-            sealingKey(gateways, Gateways.trusting(venue.certificates()));
+        if (venue.certificates() == null)
+        {
+            return sealingKey(gateways, null);
+        }
+        final Optional<String> byTls = sealingKey(gateways, Gateways.trusting(venue.certificates()));
 
-        return byTls.isPresent() ? byTls : sealingKey(gateways, null);
+        return byTls.isPresent() ? byTls : sealingKey(gateways.stream().filter(KeyChanges::isPrivate).toList(), null);
+    }
+
+    // Whoever can make TLS fail on a network could answer plain HTTP with a key of his own.
+    private static boolean isPrivate(final URI gateway)
+    {
+        return "https".equals(gateway.getScheme()) ||
+            Set.of("127.0.0.1", "localhost", "[::1]").contains(gateway.getHost());
     }
 
     public static ObjectNode document(final ApiKey key)

@@ -1,5 +1,7 @@
 package io.gavel.ops.cli;
 
+import io.gavel.client.transport.Gateways;
+import io.gavel.ops.venue.HttpAnswer;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenueFile;
 
@@ -7,6 +9,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 
 /**
  * Chooses the gateway that a command asks for market data.
@@ -47,14 +50,24 @@ public record MarketDataGateways(VenueFile venue, boolean isNamed, Output output
         {
             return first();
         }
-        final URI joining = venue.clientGateway();
-        if (joining != null && "http".equals(joining.getScheme()) &&
-            NodeStatus.json(joining.resolve("/v1/time")).isPresent())
+        // Its address says http, also after its operator has left it only TLS.
+        final List<URI> joining = venue.clientGateway() == null ? List.of() :
+            List.of(venue.clientGateway(), HttpAnswer.withScheme("https", venue.clientGateway()));
+        for (final URI each : joining)
         {
-            return joining;
+            if (NodeStatus.json(each.resolve("/v1/time"), trust()).isPresent())
+            {
+                return each;
+            }
         }
-        output.progress("warning: no client gateway answers by plain HTTP. If " + symbol + " has moved, its earlier " +
+        output.progress("warning: no client gateway answers. If " + symbol + " has moved, its earlier " +
             "trades are left out: ask the former shard's gateway for them by --gateway");
         return listing(symbol);
+    }
+
+    /** What judges a client gateway's certificate. Null leaves that to the JVM. */
+    public SSLContext trust()
+    {
+        return venue.certificates() == null ? null : Gateways.trusting(venue.certificates());
     }
 }

@@ -46,6 +46,12 @@ public record HostPlan(Path folder, int nodes, List<Path> backups, Map<String, U
         return directory.resolve(BackupSetup.PRIVATE_KEY);
     }
 
+    /** Where {@code init --hosts} has written the password of the logon for emergencies. */
+    public static Path emergencyPasswordIn(final Path directory)
+    {
+        return new VenueFolder(directory).secrets().resolve(VenueSecrets.EMERGENCY + ".password");
+    }
+
     static boolean isStandby(final VenueFolder machine) throws IOException
     {
         return machine.nodeFiles().stream()
