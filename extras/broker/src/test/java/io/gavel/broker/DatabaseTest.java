@@ -82,7 +82,10 @@ class DatabaseTest
     {
         final Database database = open();
         final CompletableFuture<Object> gate = new CompletableFuture<>();
-        database.write(sql -> gate.join());
+        final CompletableFuture<Object> begun = new CompletableFuture<>();
+        database.write(sql -> begun.complete(null) ? gate.join() : null);
+        // A writer that begins later takes a part of the queue, and so makes room for the last one.
+        begun.join();
         final List<CompletableFuture<Object>> queued =
             IntStream.range(0, 20_000).mapToObj(i -> database.write(sql -> null)).toList();
 
