@@ -268,10 +268,9 @@ public final class ClientGateway implements Monitored, AutoCloseable
         Optional.ofNullable(fix).ifPresent(acceptor -> acceptor.close(Duration.ofNanos(endNs - System.nanoTime())));
     }
 
-    @SuppressWarnings("deprecation")
-    public io.gavel.trading.TradingService service()
+    public TradingService service()
     {
-        return new io.gavel.trading.TradingService(session.service(), session);
+        return session.service();
     }
 
     @Override

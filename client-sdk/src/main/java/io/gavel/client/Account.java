@@ -2,7 +2,6 @@ package io.gavel.client;
 
 import io.gavel.schema.AccountStatus;
 import io.gavel.venue.Asset;
-import io.gavel.venue.Money;
 import java.math.BigDecimal;
 import java.util.List;
 
@@ -52,50 +51,5 @@ public record Account(
     {
         return balances.stream().filter((each) -> asset.equals(each.asset().symbol())).findFirst()
             .orElseGet(() -> new Balance(new Asset(0, asset, 0), BigDecimal.ZERO, BigDecimal.ZERO));
-    }
-
-    /** @deprecated use {@link #balance(String)}. */
-    @Deprecated
-    public Cash cash(final String currency)
-    {
-        return Cash.of(balance(currency));
-    }
-
-    /** @deprecated use {@link #balances()}. Every asset that has decimals counts as cash. */
-    @Deprecated
-    public List<Cash> cash()
-    {
-        return balances.stream().filter(each -> each.asset().decimals() > 0).map(Cash::of).toList();
-    }
-
-    /** @deprecated use {@link #balance(String)}. Throws an {@link ArithmeticException} for a fraction of a share. */
-    @Deprecated
-    public long shares(final String symbol)
-    {
-        return balance(symbol).balance().longValueExact();
-    }
-
-    /**
-     * Money in one currency, with at least four decimals.
-     *
-     * @param currency the asset's symbol.
-     * @param balance  held part included.
-     * @param held     for open orders.
-     * @deprecated use {@link Balance}.
-     */
-    @Deprecated
-    public record Cash(String currency, BigDecimal balance, BigDecimal held)
-    {
-        private static Cash of(final Balance money)
-        {
-            final int scale = Math.max(Money.DECIMALS, money.asset().decimals());
-            return new Cash(money.asset().symbol(), money.balance().setScale(scale), money.held().setScale(scale));
-        }
-
-        /** The balance less what is held. */
-        public BigDecimal available()
-        {
-            return balance.subtract(held);
-        }
     }
 }

@@ -12,7 +12,6 @@ public interface ConnectionListener
      */
     default void onConnected(final Connected connected)
     {
-        onConnected(connected.leaderNodeId());
     }
 
     /**
@@ -21,13 +20,11 @@ public interface ConnectionListener
      */
     default void onDisconnected(final Disconnection disconnection)
     {
-        onDisconnected(disconnection.reason());
     }
 
     /** Another node leads the venue; the connection is being resumed with it. */
     default void onLeaderChanged(final LeaderChange change)
     {
-        onLeaderChanged(change.leaderNodeId());
     }
 
     /**
@@ -73,24 +70,6 @@ public interface ConnectionListener
      * open orders and accounts can be asked for.
      */
     default void onReportsLost(final long firstReportSeq, final long lastReportSeq)
-    {
-    }
-
-    /** @deprecated override {@link #onConnected(Connected)}, which calls this by default. */
-    @Deprecated
-    default void onConnected(final int leaderNodeId)
-    {
-    }
-
-    /** @deprecated override {@link #onDisconnected(Disconnection)}, which calls this by default. */
-    @Deprecated
-    default void onDisconnected(final String reason)
-    {
-    }
-
-    /** @deprecated override {@link #onLeaderChanged(LeaderChange)}, which calls this by default. */
-    @Deprecated
-    default void onLeaderChanged(final int leaderNodeId)
     {
     }
 }

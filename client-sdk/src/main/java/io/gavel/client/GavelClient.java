@@ -1293,18 +1293,4 @@ public final class GavelClient implements AutoCloseable
                 journal, isJournalForced, recovery, recoveryDeadline, recoveredCommandListener, restoreListener);
         }
     }
-
-    /** @deprecated use {@link #cancelOrderByClOrdId(String)} with the decimal digits. */
-    @Deprecated
-    public CommandFuture<ExecutionReport> cancelOrderByClOrdId(final long clOrdId)
-    {
-        return cancelOrderByClOrdId(OrderChecks.clOrdId(clOrdId));
-    }
-
-    /** @deprecated use {@link #orderByClOrdId(String)} with the decimal digits. */
-    @Deprecated
-    public CompletableFuture<OpenOrder> orderByClOrdId(final long clOrdId)
-    {
-        return orderByClOrdId(OrderChecks.clOrdId(clOrdId));
-    }
 }

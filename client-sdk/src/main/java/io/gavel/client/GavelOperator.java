@@ -60,11 +60,6 @@ public final class GavelOperator
         return why;
     }
 
-    CashAndShares cashAndShares()
-    {
-        return new CashAndShares(this, core);
-    }
-
     Asset asset(final String symbol)
     {
         return core.asset(symbol);
@@ -550,46 +545,5 @@ public final class GavelOperator
     public CompletableFuture<AdminReport> withdraw(final long accountId, final String asset, final BigDecimal amount)
     {
         return ledger().withdraw(accountId, asset, amount, LedgerDesk.NO_KEY);
-    }
-
-    /**
-     * @deprecated add the assets, and name base and quote. This call first adds the missing ones and waits for them:
-     * the currency with four decimals, the share with none.
-     */
-    @Deprecated
-    public CompletableFuture<AdminReport> addInstrument(
-        final String symbol, final String currency, final BigDecimal tickSize, final long lotSize)
-    {
-        return cashAndShares().list(symbol, currency, tickSize, lotSize);
-    }
-
-    /** @deprecated use {@link #deposit}. */
-    @Deprecated
-    public CompletableFuture<AdminReport> depositCash(
-        final long accountId, final String currency, final BigDecimal amount)
-    {
-        return ledger().depositCash(accountId, currency, amount, LedgerDesk.NO_KEY);
-    }
-
-    /** @deprecated use {@link #deposit}. */
-    @Deprecated
-    public CompletableFuture<AdminReport> depositShares(final long accountId, final String symbol, final long shares)
-    {
-        return ledger().depositShares(accountId, symbol, shares, LedgerDesk.NO_KEY);
-    }
-
-    /** @deprecated use {@link #withdraw}. */
-    @Deprecated
-    public CompletableFuture<AdminReport> withdrawCash(
-        final long accountId, final String currency, final BigDecimal amount)
-    {
-        return ledger().withdrawCash(accountId, currency, amount, LedgerDesk.NO_KEY);
-    }
-
-    /** @deprecated use {@link #withdraw}. */
-    @Deprecated
-    public CompletableFuture<AdminReport> withdrawShares(final long accountId, final String symbol, final long shares)
-    {
-        return ledger().withdrawShares(accountId, symbol, shares, LedgerDesk.NO_KEY);
     }
 }

@@ -25,12 +25,4 @@ public record Identity(
     {
         this(participantId, name, role, ofParticipantId, timeNs, eventSeq, isKilled, 0);
     }
-
-    /** @deprecated give all components. */
-    @Deprecated
-    public Identity(
-        final int participantId, final String name, final Role role, final int ofParticipantId, final long timeNs)
-    {
-        this(participantId, name, role, ofParticipantId, timeNs, 0, false);
-    }
 }

@@ -605,31 +605,4 @@ public final class NewOrder
             selfTradePrevention == SelfTradePrevention.NULL_VAL && postOnly == PostOnly.NULL_VAL &&
             reusedOrderId == 0 && !isAmountBeforeFee && !areFundsRequired && !mustStopWait && nextActionId == 0;
     }
-
-    /** @deprecated use {@link #clOrdId(String)} with the decimal digits. Here 0 means that none is set. */
-    @Deprecated
-    public NewOrder clOrdId(final long clOrdId)
-    {
-        this.clOrdId = clOrdId == 0 ? "" : OrderChecks.clOrdId(clOrdId);
-        return this;
-    }
-
-    /**
-     * @deprecated give the price as a {@link BigDecimal}. Pass nothing for {@code none}: it keeps a trailing stop with
-     * a {@code null} price from being an ambiguous call.
-     */
-    @Deprecated
-    public static NewOrder stop(
-        final String symbol, final Side side, final long quantity, final String stopPrice, final Void... none)
-    {
-        return stop(symbol, side, quantity, OrderChecks.decimal(stopPrice));
-    }
-
-    /** @deprecated give the prices as {@link BigDecimal}. */
-    @Deprecated
-    public static NewOrder stopLimit(
-        final String symbol, final Side side, final long quantity, final String stopPrice, final String price)
-    {
-        return stopLimit(symbol, side, quantity, OrderChecks.decimal(stopPrice), OrderChecks.decimal(price));
-    }
 }

@@ -19,19 +19,4 @@ public record Participant(
     int participantId, String name, Role role, int ofParticipantId, boolean isKilled, List<Integer> connectionIds,
     boolean isDisabled)
 {
-    /** @deprecated give all components. */
-    @Deprecated
-    public Participant(final int participantId, final String name, final Role role, final int ofParticipantId,
-        final boolean isKilled, final List<Integer> connectionIds)
-    {
-        this(participantId, name, role, ofParticipantId, isKilled, connectionIds, false);
-    }
-
-    /** @deprecated give all components. */
-    @Deprecated
-    public Participant(
-        final int participantId, final String name, final Role role, final int ofParticipantId, final boolean isKilled)
-    {
-        this(participantId, name, role, ofParticipantId, isKilled, List.of(), false);
-    }
 }

@@ -45,13 +45,4 @@ public record RecoveredCommand(
          */
         UNKNOWN
     }
-
-    /** @deprecated give the clOrdId as text. */
-    @Deprecated
-    public RecoveredCommand(final long clientSeq, final CommandKind kind, final long clOrdId, final long orderId,
-        final Instant handedIn, final Outcome outcome, final RejectReason rejectReason, final Report report)
-    {
-        this(clientSeq, kind, clOrdId == 0 ? "" : Long.toString(clOrdId),
-            orderId, handedIn, outcome, rejectReason, report);
-    }
 }

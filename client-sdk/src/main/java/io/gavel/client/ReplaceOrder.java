@@ -270,19 +270,4 @@ public final class ReplaceOrder
                 ": expected at most the order's " + quantity + ", or 0 to keep it");
         }
     }
-
-    /** @deprecated use {@link #ofClOrdId(String)} with the decimal digits. */
-    @Deprecated
-    public static ReplaceOrder ofClOrdId(final long clOrdId)
-    {
-        return ofClOrdId(OrderChecks.clOrdId(clOrdId));
-    }
-
-    /** @deprecated use {@link #clOrdId(String)} with the decimal digits. Here 0 means that none is set. */
-    @Deprecated
-    public ReplaceOrder clOrdId(final long clOrdId)
-    {
-        this.clOrdId = clOrdId == 0 ? "" : OrderChecks.clOrdId(clOrdId);
-        return this;
-    }
 }

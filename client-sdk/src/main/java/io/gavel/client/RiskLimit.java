@@ -2,9 +2,6 @@ package io.gavel.client;
 
 import io.gavel.schema.LimitType;
 import io.gavel.schema.Scope;
-import io.gavel.venue.Money;
-
-import java.math.BigDecimal;
 
 /**
  * A limit on what an account or a participant may do. Its value is counted as the venue does: {@code MAX_..._LOTS} in
@@ -65,20 +62,5 @@ public record RiskLimit(Scope scope, long ownerId, LimitType type, String symbol
     public RiskLimit cleared()
     {
         return new RiskLimit(scope, ownerId, type, symbol, NONE, 0, asset);
-    }
-
-    /** @deprecated right only for a quote asset with four decimals: use {@link #of} with {@code Asset.toMinor}. */
-    @Deprecated
-    public static RiskLimit notional(
-        final Scope scope, final long ownerId, final LimitType type, final BigDecimal amount)
-    {
-        return of(scope, ownerId, type, Money.toMinor(amount, "limit"));
-    }
-
-    /** @deprecated right only for a quote asset with four decimals: use {@code Asset.toDecimal(value())}. */
-    @Deprecated
-    public BigDecimal notional()
-    {
-        return Money.toDecimal(value);
     }
 }

@@ -30,7 +30,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 class DeploymentFilesTest
 {
     private static final String COMPOSE = "docker/compose.yaml";
-    private static final String KUBERNETES = "kubernetes/nodes.yaml";
     private static final String PAGE = "../../docs/operating/deploy.md";
     private static final String CONTAINERS_PAGE = "../../docs/operating/containers.md";
     private static final String KUBERNETES_PAGE = "../../docs/operating/kubernetes.md";
@@ -69,7 +68,6 @@ class DeploymentFilesTest
     void shouldTakeTheCommandsOfTheContainersAndOfThePage() throws IOException
     {
         find(COMPOSE, "command: (?:>-\\s+)?(.*(?:\\n +--.*)*)").forEach(this::assertParses);
-        find(KUBERNETES, "exec gavel (.*)").forEach(this::assertParses);
         for (final String page : List.of(PAGE, CONTAINERS_PAGE, KUBERNETES_PAGE, SYSTEMD_PAGE))
         {
             find(page, "^ {3}.* (?:gavel|--rm cli) ([a-z][^<>|;\\n]*)").forEach(this::assertParses);
@@ -79,8 +77,7 @@ class DeploymentFilesTest
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
         "etc/node.properties; (?s)(.+); " + SYSTEMD_PAGE + "; status on port (\\d+)",
-        COMPOSE + "; node:\\s+content: .+((?:\\n {6}.*)+); " + COMPOSE + "; HOSTNAME:(\\d+)/health",
-        KUBERNETES + "; node.properties: .((?:\\n {4}.*)+); " + KUBERNETES + "; containerPort: (\\d+)" })
+        COMPOSE + "; node:\\s+content: .+((?:\\n {6}.*)+); " + COMPOSE + "; HOSTNAME:(\\d+)/health" })
     void shouldConfigureANodeWithItsStatusWhereItIsAskedFor(
         final String file, final String settings, final String askingFile, final String port) throws IOException
     {
@@ -108,7 +105,7 @@ class DeploymentFilesTest
             assertNotNull(VenueFile.read(file).clientGateway());
             assertNotNull(VenueFile.read(file).reports());
         }
-        for (final String file : List.of(COMPOSE, KUBERNETES, PAGE))
+        for (final String file : List.of(COMPOSE, PAGE))
         {
             find(file, "(?:-D|`|\\\\n)(gavel\\.[a-z.]+)").forEach(key -> assertNotNull(NodeSetting.byKey(key), key));
         }

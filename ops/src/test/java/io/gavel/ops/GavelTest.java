@@ -118,7 +118,7 @@ class GavelTest
         "order replace 1",
         "order replace",
         "account",
-        "account create",
+        "account add",
         "account deposit 1 100",
         "account deposit 1 0 USD --members 127.0.0.1:9000",
         "account deposit 1 nonsense USD",
@@ -181,7 +181,7 @@ class GavelTest
         "account status 1 SLEEPING --why x",
         "account deposit 1 1 USD --key 0 --members 127.0.0.1:9000",
         "account transfer 1 2 0 USD --why x",
-        "account create --for bob --status CLOSED",
+        "account add --for bob --status CLOSED",
         "participant add bob --role DROP_COPY_READER",
         "participant add bob --of alice",
         "order mass-cancel --side both",
@@ -312,14 +312,6 @@ class GavelTest
         final Run run = Run.of(Run.words("help " + command));
         assertEquals(0, run.status(), run.err());
         assertEquals(Run.of(Run.words(command + " --help")).out(), run.out());
-    }
-
-    @Test
-    void shouldShowOneNameForOpeningAnAccountAndTakeBoth()
-    {
-        assertFalse(Run.of("account", "--help").out().contains("create"));
-        assertFalse(Run.of("account").err().contains("create"));
-        assertDoesNotThrow(() -> Run.parse("account", "create", "--for", "bob"));
     }
 
     @Test

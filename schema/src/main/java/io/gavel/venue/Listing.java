@@ -182,18 +182,4 @@ public record Listing(int instrumentId, String symbol, Asset base, Asset quote, 
         final BigDecimal stripped = value.stripTrailingZeros();
         return stripped.scale() < 0 ? stripped.setScale(0, RoundingMode.UNNECESSARY) : stripped;
     }
-
-    /** @deprecated use {@link #quote()}. */
-    @Deprecated
-    public String currency()
-    {
-        return quote.symbol();
-    }
-
-    /** @deprecated use {@link #tick()}. This is in 1/10,000, and throws for a finer tick. */
-    @Deprecated
-    public long tickSizeMinor()
-    {
-        return Money.toMinor(tick(), "tick size");
-    }
 }

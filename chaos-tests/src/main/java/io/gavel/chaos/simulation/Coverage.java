@@ -1,6 +1,5 @@
 package io.gavel.chaos.simulation;
 
-import java.util.EnumSet;
 import java.util.List;
 
 /** Counts what happened. */
@@ -27,8 +26,7 @@ public final class Coverage
     /** What can happen in the simulation that was counted: that of shards, or that of one cluster. */
     public List<CoverageEvent> events()
     {
-        @SuppressWarnings("deprecation")
-        final List<CoverageEvent> all = List.copyOf(EnumSet.complementOf(EnumSet.of(CoverageEvent.TWIN_COMPARED)));
+        final List<CoverageEvent> all = List.of(CoverageEvent.values());
         final int split = CoverageEvent.SHARD_MESSAGE.ordinal();
 
         return counts[split] > 0 ? all.subList(split, all.size()) : all.subList(0, split);

@@ -100,9 +100,6 @@ public enum CoverageEvent
     WITHDRAWAL_MADE_AGAIN("withdrawal made again after a restore had lost it"),
     PAYMENT_FUNDS_NEEDED("payment answered by NEEDS_FUNDS"),
     REBATE_PAID("rebate paid"),
-    /** @deprecated the simulation does not count it, as the comparison with one engine is a test of its own. */
-    @Deprecated
-    TWIN_COMPARED("command compared with one engine"),
     PLACE_COMPARED("place in the one sequence compared with a naive merge");
 
     private final String text;

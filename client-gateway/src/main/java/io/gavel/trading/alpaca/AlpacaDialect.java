@@ -34,13 +34,6 @@ public final class AlpacaDialect implements Dialect
         CompletableFuture<?> call(Caller caller, Parameters parameters);
     }
 
-    /** For programs that were compiled with the older type of the service. */
-    @SuppressWarnings("deprecation")
-    public AlpacaDialect(final io.gavel.trading.TradingService service, final Requests requests)
-    {
-        this((TradingService)service, requests);
-    }
-
     public AlpacaDialect(final TradingService service, final Requests requests)
     {
         this.service = service;

@@ -44,14 +44,6 @@ public final class BinanceDialect implements Dialect
     private final Endpoints endpoints;
     private final MarketStreams streams;
 
-    /** For programs that were compiled with the older type of the service. */
-    @SuppressWarnings("deprecation")
-    public BinanceDialect(final io.gavel.trading.TradingService service, final Requests requests, final URI marketData,
-        final Function<Peer, Consumer<String>> alpacaStream)
-    {
-        this((TradingService)service, requests, marketData, alpacaStream);
-    }
-
     /**
      * Serves Binance's clients.
      *

@@ -99,13 +99,6 @@ public final class DropCopyContext
         return this;
     }
 
-    /** @deprecated has no effect, as executions are kept in the records. */
-    @Deprecated
-    public DropCopyContext recentMax(final int count)
-    {
-        return this;
-    }
-
     /** Where the records outlast the process. By default they are temporary, and begin with the newest events. */
     public DropCopyContext directory(final Path ofRecords)
     {

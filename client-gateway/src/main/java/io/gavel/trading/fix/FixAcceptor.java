@@ -102,14 +102,6 @@ public final class FixAcceptor implements AutoCloseable
         }
     }
 
-    /** For programs that were compiled with the older type of the service. */
-    @SuppressWarnings("deprecation")
-    public static FixAcceptor launch(final Settings settings, final io.gavel.trading.TradingService service,
-        final URI marketData) throws IOException
-    {
-        return launch(settings, (TradingService)service, marketData);
-    }
-
     /** Begins to serve brokers. The address of the market data gateway is null where there is none. */
     public static FixAcceptor launch(final Settings settings, final TradingService service, final URI marketData)
         throws IOException

@@ -59,13 +59,6 @@ public interface Dialect extends AutoCloseable
         return List.of();
     }
 
-    /** @deprecated it is not called, as a gateway fetches a new key at its first use. */
-    @Deprecated
-    default CompletableFuture<?> onForwarded(final String method, final String path, final int participantId)
-    {
-        return CompletableFuture.completedFuture(null);
-    }
-
     /** Answers a request that failed; the error's headers are set already. By default it is as RFC 9457 says. */
     default void refuse(final Context context, final ApiException error)
     {

@@ -28,7 +28,7 @@ import java.util.function.Predicate;
  * Gives clients one address: forwards what the client gateway does not serve itself to the market data gateway of its
  * shard. A request only chooses among those gateways, so no other host can be reached through it.
  */
-public class MarketDataProxy extends Handler.Wrapper
+public final class MarketDataProxy extends Handler.Wrapper
 {
     /** A header of forwarded answers, by which the market page knows that it can trade. */
     static final String TRADING = "Gavel-Trading";

@@ -23,7 +23,7 @@ import java.time.Instant;
 import java.util.regex.Pattern;
 
 /** How orders are written as JSON: decimals are text, times are as in 2026-12-01T09:30:00Z. */
-public class TradingJson
+public final class TradingJson
 {
     /** Reads and writes; unknown fields are refused. */
     public static final ObjectMapper MAPPER = JsonMapper.builderWithJackson2Defaults()

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
  * Lets many callers share one question to the venue. Each gets the answer to one that was asked after its call, and
  * one is under way at a time. For any thread.
  */
-public class Coalesced<T>
+public final class Coalesced<T>
 {
     private final SharedQuestion<T> question;
 

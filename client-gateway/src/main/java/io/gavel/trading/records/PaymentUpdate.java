@@ -14,12 +14,6 @@ import io.gavel.venue.Epochs;
  */
 public record PaymentUpdate(long eventSeq, int epoch, Payment payment, PaymentStatus previousStatus, boolean isMoved)
 {
-    @Deprecated
-    public PaymentUpdate(final long eventSeq, final int epoch, final Payment payment, final PaymentStatus previous)
-    {
-        this(eventSeq, epoch, payment, previous, false);
-    }
-
     /** As {@link Update#eventId()}. */
     public long eventId()
     {

@@ -241,18 +241,6 @@ public final class Updates implements AutoCloseable
     }
 
     /**
-     * Any thread: completes once the streams are near an event, and after 100 ms at the latest. Answers that wait for
-     * this slow their senders to the pace of streams and database, which would else fall behind without bound.
-     *
-     * @deprecated it counts everybody's events, so a busy member delays all: use {@link #near(int, long)}.
-     */
-    @Deprecated
-    public CompletableFuture<Void> near(final long eventSeq)
-    {
-        return hold(eventSeq - (live.isOpen() ? LIVE_BEHIND_EVENTS_MAX : BEHIND_EVENTS_MAX));
-    }
-
-    /**
      * Any thread: completes once the streams lack at most about a hundred of a participant's answers, and after 100 ms
      * at the latest. A sender whose answers wait for this keeps to the pace of streams and database, which would else
      * fall behind without bound. A quiet one waits only while news has piled up for many participants.

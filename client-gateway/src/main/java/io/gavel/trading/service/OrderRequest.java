@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** An order that a client asks for; null is what he leaves out. {@link NewOrder} says what each term means. */
-public class OrderRequest
+public final class OrderRequest
 {
     /** The client's id, by which an order that is sent again is known. */
     public String clOrdId;

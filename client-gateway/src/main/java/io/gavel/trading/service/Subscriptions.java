@@ -57,13 +57,6 @@ public final class Subscriptions implements AutoCloseable
             .thenCompose(updates::reached).thenApply(waited -> updates.tailSeq() >= eventSeq));
     }
 
-    /** @deprecated a key is fetched at its first use: see {@link Keys#fetch}. */
-    @Deprecated
-    public CompletableFuture<?> newestKeys()
-    {
-        return keys.refreshAll();
-    }
-
     /**
      * Tells a listener of the participant's executions and transfers: each once, and in order.
      *
@@ -137,13 +130,6 @@ public final class Subscriptions implements AutoCloseable
 
     /** The same of the ledger that says who has an account. */
     public Epochs epochsOfAccounts()
-    {
-        return link.epochsOfFirstShard();
-    }
-
-    /** @deprecated use {@link #epochsOfAccounts()}. */
-    @Deprecated
-    public Epochs epochsOfFirstShard()
     {
         return link.epochsOfFirstShard();
     }

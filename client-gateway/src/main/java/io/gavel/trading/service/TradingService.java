@@ -12,7 +12,7 @@ import io.gavel.trading.keys.Keys;
  * <p>Futures complete on threads that must not block. They fail with {@link CommandRejectedException} or
  * {@link QueryRejectedException} where the venue refuses, and else as those of {@link GavelClient} do.
  */
-public class TradingService
+public final class TradingService
 {
     private final Trading trading;
     private final Lookups lookups;

@@ -92,21 +92,6 @@ public final class TradingRoutes implements Dialect
     {
     }
 
-    /** For programs that were compiled with the older type of the service. */
-    @SuppressWarnings("deprecation")
-    public TradingRoutes(final io.gavel.trading.TradingService service, final Requests requests)
-    {
-        this((TradingService)service, requests);
-    }
-
-    /** For programs that were compiled with the older type of the service. */
-    @SuppressWarnings("deprecation")
-    public TradingRoutes(final io.gavel.trading.TradingService service, final Requests requests,
-        final TraderReports reports)
-    {
-        this((TradingService)service, requests, reports);
-    }
-
     /** Without reports. */
     public TradingRoutes(final TradingService service, final Requests requests)
     {

@@ -7,7 +7,6 @@ import io.gavel.engine.Limits;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.Members;
-import io.gavel.venue.ScramSha256;
 
 import java.io.File;
 import java.io.IOException;
@@ -58,13 +57,6 @@ public final class BackupContext
     {
         operatorPassword = password.clone();
         return this;
-    }
-
-    /** @deprecated use {@link #nodeKey(NodeKeys)}, as the nodes may have a key of their own. */
-    @Deprecated
-    public BackupContext nodeKey(final ScramSha256.Verifier verifier)
-    {
-        return nodeKey(new NodeKeys(verifier, "", ""));
     }
 
     /** Proves instead that this process has the nodes' key. */

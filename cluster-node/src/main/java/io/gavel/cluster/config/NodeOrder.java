@@ -78,20 +78,6 @@ public record NodeOrder(Step step, Seat seat)
         }
     }
 
-    /** @deprecated use {@link #signed(NodeKeys, String)}, as the nodes may have a key of their own. */
-    @Deprecated
-    public String signed(final ScramSha256.Verifier verifier, final String ticket)
-    {
-        return signed(new NodeKeys(verifier, "", ""), ticket);
-    }
-
-    /** @deprecated use {@link #read(String, NodeKeys, String)}. */
-    @Deprecated
-    public static Optional<NodeOrder> read(final String body, final ScramSha256.Verifier verifier, final String ticket)
-    {
-        return read(body, new NodeKeys(verifier, "", ""), ticket);
-    }
-
     private static String signature(final byte[] key, final String ticket, final String text)
     {
         return HexFormat.of().formatHex(

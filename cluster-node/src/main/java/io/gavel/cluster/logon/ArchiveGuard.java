@@ -30,7 +30,6 @@ import io.aeron.exceptions.AeronEvent;
 import io.aeron.logbuffer.Header;
 import io.gavel.cluster.logon.ArchiveAuthenticator.Access;
 import io.gavel.venue.EventStream;
-import io.gavel.venue.ScramSha256;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentRunner;
@@ -102,31 +101,6 @@ public final class ArchiveGuard
         driverDirectory = new File(context.aeronDirectoryName());
         clock = context.epochClock();
         errors = context.errorHandler();
-    }
-
-    /** @deprecated leave the verifier out: the directory has the nodes' keys. */
-    @Deprecated
-    public static Runnable install(final Archive.Context context, final ScramSha256.Verifier verifier,
-        final CredentialDirectory directory, final Strictness strictness)
-    {
-        return install(context, directory, strictness, FEEDS_MIN, null);
-    }
-
-    /** @deprecated leave the verifier out. */
-    @Deprecated
-    public static Runnable install(final Archive.Context context, final ScramSha256.Verifier verifier,
-        final CredentialDirectory directory, final Strictness strictness, final int feedsMax)
-    {
-        return install(context, directory, strictness, feedsMax, null);
-    }
-
-    /** @deprecated leave the verifier out. */
-    @Deprecated
-    public static Runnable install(final Archive.Context context, final ScramSha256.Verifier verifier,
-        final CredentialDirectory directory, final Strictness strictness, final int feedsMax,
-        final ArchiveAdditions additions)
-    {
-        return install(context, directory, strictness, feedsMax, additions);
     }
 
     /**

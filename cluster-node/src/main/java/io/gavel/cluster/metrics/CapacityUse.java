@@ -58,13 +58,6 @@ public final class CapacityUse
             .put("heaviestBytes", heaviestBytes).put("tables", Stream.of(TABLES).map(this::json).toList());
     }
 
-    /** @deprecated use {@link #jsonObject}. */
-    @Deprecated
-    public String json(final long nodeMaxBytes)
-    {
-        return jsonObject(nodeMaxBytes).toString();
-    }
-
     private JsonObject json(final Table table)
     {
         return new JsonObject().put("table", Meters.label(table)).put("usedBytes", liveBytes.get(table.ordinal()))

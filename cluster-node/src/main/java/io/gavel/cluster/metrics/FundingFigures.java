@@ -114,11 +114,4 @@ public final class FundingFigures
             json.put("assetsAwaitingCustodian", awaitingCustodian);
         }
     }
-
-    /** @deprecated use {@link #appendTo(JsonObject)}. */
-    @Deprecated
-    public void appendTo(final StringBuilder json)
-    {
-        JsonObject.appendFields(json, this::appendTo);
-    }
 }

@@ -109,13 +109,6 @@ public final class ShardFigures
         }
     }
 
-    /** @deprecated use {@link #appendTo(JsonObject)}. */
-    @Deprecated
-    public void appendTo(final StringBuilder json)
-    {
-        JsonObject.appendFields(json, this::appendTo);
-    }
-
     /** Each has the label {@code shard}. A venue without shards has none of them. */
     public void register(final Meters meters)
     {

@@ -323,13 +323,6 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
         return status().json(settings.limits().holdBytes());
     }
 
-    /** @deprecated use {@link #jsonObject}. */
-    @Deprecated
-    public String json()
-    {
-        return jsonObject().toString();
-    }
-
     /** Adds the same as metrics. */
     public void register(final Meters meters)
     {

@@ -43,13 +43,6 @@ public final class WarmUp
             json.put("warmUpCommands", commands).put("warmUpMs", TimeUnit.NANOSECONDS.toMillis(elapsedNs))
                 .put("warmUpWaitedMs", TimeUnit.NANOSECONDS.toMillis(waitedNs));
         }
-
-        /** @deprecated use {@link #appendTo(JsonObject)}. */
-        @Deprecated
-        public void appendTo(final StringBuilder json)
-        {
-            JsonObject.appendFields(json, this::appendTo);
-        }
     }
 
     private WarmUp(final long patienceNs)

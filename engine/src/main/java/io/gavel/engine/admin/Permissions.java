@@ -20,12 +20,6 @@ public final class Permissions
         return null == command ? Role.OPERATOR == role : command.permits(role);
     }
 
-    @Deprecated
-    public static boolean mayTrade(final Role role)
-    {
-        return Roles.mayTrade(role);
-    }
-
     /**
      * Whether the sender may act for a participant, null for one who is not there. A gateway may, for traders and
      * outside systems that are enabled.

@@ -534,12 +534,6 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         return into;
     }
 
-    @Deprecated
-    public long clOrdIdHash(final int slot)
-    {
-        return get(slot, CL_ORD_ID_HASH);
-    }
-
     /** The event by which it was accepted. */
     @Override
     public long entrySeq(final int slot)

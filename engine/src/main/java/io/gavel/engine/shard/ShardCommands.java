@@ -85,13 +85,6 @@ public final class ShardCommands
         void endMove(int assetId);
     }
 
-    @Deprecated
-    public ShardCommands(
-        final CommandContext context, final Listings listings, final Function<InboundMessage, RejectReason> dispatch)
-    {
-        this(context, listings, dispatch, () -> {});
-    }
-
     /** @param dispatch has a command's handler execute it, and gives the reason that it has answered with. */
     public ShardCommands(final CommandContext context, final Listings listings,
         final Function<InboundMessage, RejectReason> dispatch, final Runnable onReconciled)

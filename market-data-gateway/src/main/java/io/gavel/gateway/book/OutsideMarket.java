@@ -20,10 +20,6 @@ public final class OutsideMarket
     public static final int LEVELS_MAX = 5_000;
     /** A level's id has its price and its side. */
     public static final long PRICE_TICKS_MAX = (1L << 62) - 1;
-    /** @deprecated a level or a trade may have more. */
-    @Deprecated
-    public static final long LOTS_MAX = (1L << 56) - 1;
-
     /** Whether the book is the venue's. */
     public enum Condition
     {

@@ -29,13 +29,10 @@ abstract class AccountAdjustCommand extends SetupCommand
     private BigDecimal amount;
 
     @Parameters(index = "2", paramLabel = "ASSET", description = "The asset's symbol, such as USD or AAPL.")
-    private String symbol;
+    private String asset;
 
     @Mixin
     private RequestKey key;
-
-    @Mixin
-    private SharesFlag shares;
 
     private final boolean isDeposit;
 
@@ -50,7 +47,7 @@ abstract class AccountAdjustCommand extends SetupCommand
         key.check(output);
         if (!isDeposit)
         {
-            reason.announce(output, venue, "Take " + amount + " " + symbol + " out of account " + account + ".");
+            reason.announce(output, venue, "Take " + amount + " " + asset + " out of account " + account + ".");
         }
     }
 
@@ -58,17 +55,12 @@ abstract class AccountAdjustCommand extends SetupCommand
     protected final void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
         final long accountId = account.id(client);
-        final String asset = shares.asset(client, symbol, amount);
         final String balance = balance(client, accountId, asset, isDeposit ?
             AdminReports.resultOf(operator.ledger().deposit(accountId, asset, amount, key.value())) :
             Shortfall.exactly(accountId, asset, amount).resultOf(client,
             operator.ledger().withdraw(accountId, asset, amount, key.value())));
         final ObjectNode document =
             Output.object().put("accountId", accountId).put("asset", asset).put("balance", balance);
-        if (shares.isGiven())
-        {
-            document.put("symbol", symbol).put("quantity", new BigDecimal(balance));
-        }
         output.print(document, "account " + accountId + " has " + balance + " " + asset);
     }
 

@@ -42,7 +42,6 @@ import java.util.Map;
         AccountCommand.Show.class,
         AccountCommand.ListAll.class,
         AccountCommand.Add.class,
-        AccountCommand.Create.class,
         AccountCommand.Status.class,
         AccountAdjustCommand.Deposit.class,
         AccountAdjustCommand.Withdraw.class,
@@ -134,7 +133,7 @@ public final class AccountCommand extends CommandGroup
 
     /** Opens an account. */
     @Command(name = "add", description = "Open an account for a participant.")
-    static class Add extends SetupCommand
+    static final class Add extends SetupCommand
     {
         @Option(names = "--status", paramLabel = "STATUS", defaultValue = "VERIFIED",
             description = "VERIFIED, or PENDING where it may not trade yet (default: ${DEFAULT-VALUE}).")
@@ -154,12 +153,6 @@ public final class AccountCommand extends CommandGroup
                 "account " + accountId + " of " + owner + " is open" +
                 (status == NewStatus.PENDING ? ", and PENDING: it may not trade yet" : ""));
         }
-    }
-
-    /** The earlier name of {@code account add}, which released scripts use. */
-    @Command(name = "create", hidden = true, description = "Another name for account add.")
-    static final class Create extends Add
-    {
     }
 
     /** What a new account may be. */

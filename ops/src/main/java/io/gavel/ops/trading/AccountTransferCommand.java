@@ -27,13 +27,10 @@ final class AccountTransferCommand extends OperatorCommand
     private BigDecimal amount;
 
     @Parameters(index = "3", paramLabel = "ASSET", description = "The asset's symbol, such as USD or AAPL.")
-    private String symbol;
+    private String asset;
 
     @Mixin
     private RequestKey key;
-
-    @Mixin
-    private SharesFlag shares;
 
     @Override
     protected void check()
@@ -44,7 +41,6 @@ final class AccountTransferCommand extends OperatorCommand
     @Override
     protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
-        final String asset = shares.asset(client, symbol, amount);
         final long fromAccountId = from.id(client);
         final long toAccountId = to.id(client);
         final long left = Shortfall.exactly(fromAccountId, asset, amount)
@@ -52,7 +48,7 @@ final class AccountTransferCommand extends OperatorCommand
         final String balance = AccountAdjustCommand.balance(client, fromAccountId, asset, left);
         final ObjectNode document = Output.object().put("fromAccountId", fromAccountId).put("toAccountId", toAccountId)
             .put("amount", amount.toPlainString()).put("asset", asset).put("fromBalance", balance);
-        done(shares.isGiven() ? document.put("symbol", symbol) : document,
+        done(document,
             "account " + toAccountId + " got " + amount.toPlainString() + " " + asset + "; account " + fromAccountId +
             " has " + balance + " left");
     }

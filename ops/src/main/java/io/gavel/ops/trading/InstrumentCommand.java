@@ -59,9 +59,6 @@ public final class InstrumentCommand extends CommandGroup
             description = "What it is paid in (default: the second half of a pair, else USD).")
         private String quote;
 
-        @Option(names = "--currency", hidden = true, description = "Deprecated: add the assets, and use --quote.")
-        private String currency;
-
         @Option(names = "--tick", defaultValue = "0.01", paramLabel = "PRICE",
             description = "Smallest step of its price (default: ${DEFAULT-VALUE}).")
         private BigDecimal tickSize;
@@ -72,41 +69,20 @@ public final class InstrumentCommand extends CommandGroup
         private BigDecimal lotSize;
 
         @Override
-        protected void check()
-        {
-            final boolean isPair = !Pair.of(symbol).base().equals(symbol);
-            if (currency != null &&
-                (base != null || quote != null || isPair || lotSize.stripTrailingZeros().scale() > 0))
-            {
-                throw output.wrongArgument("--currency lists whole shares, without --base or --quote: use --quote");
-            }
-        }
-
-        @Override
-        @SuppressWarnings("deprecation")
         protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
         {
             final AssetUses uses = MarketChanges.assetUses(client);
             final Map<String, Asset> assets =
                 VenueOptions.await(client.assets()).stream().collect(Collectors.toMap(Asset::symbol, each -> each));
             final Pair pair = uses.pairOf(symbol, assets::containsKey);
-            final String baseAsset = base != null ? base : currency != null ? symbol : pair.base();
-            final String quoteAsset = quote != null ? quote : currency != null ? currency : pair.quote();
+            final String baseAsset = base != null ? base : pair.base();
+            final String quoteAsset = quote != null ? quote : pair.quote();
             // The venue itself refuses a symbol that is listed now.
             final boolean isListed = client.instruments().stream().anyMatch(each -> each.symbol().equals(symbol));
-            // Only --currency adds missing assets.
             if (assets.containsKey(baseAsset) && !isListed)
             {
                 checkAssets(uses, new Listing(0, symbol, assets.get(baseAsset),
                     assets.getOrDefault(quoteAsset, new Asset(0, quoteAsset, 0)), 1, 1));
-            }
-            if (currency != null)
-            {
-                final long id =
-                    AdminReports.resultOf(operator.addInstrument(symbol, currency, tickSize, lotSize.longValueExact()));
-                final Change.Outcome listed = MarketChanges.listed(id, symbol, symbol, currency, tickSize, lotSize);
-                output.print(listed.document().put("currency", currency), listed.text());
-                return;
             }
             for (final String asset : List.of(baseAsset, quoteAsset))
             {
@@ -122,7 +98,7 @@ public final class InstrumentCommand extends CommandGroup
         private void checkAssets(final AssetUses uses, final Listing listing)
         {
             final String asset = listing.base().symbol();
-            if (quote == null && currency == null)
+            if (quote == null)
             {
                 uses.quoteClash(listing).ifPresent(clash -> refuse(clash, "--quote", listing.quote().symbol()));
             }
@@ -133,10 +109,6 @@ public final class InstrumentCommand extends CommandGroup
             else if (base == null)
             {
                 uses.baseClash(listing).ifPresent(clash -> refuse(clash, "--base", asset));
-                if (currency != null && listing.base().decimals() > 0)
-                {
-                    refuse("the asset " + asset + " has decimals, and --currency lists whole shares", "--base", asset);
-                }
                 if (!Pair.isPair(listing) || uses.share(asset).isPresent())
                 {
                     uses.sharing(symbol, asset).ifPresent(fact -> output.progress("note: " + fact));

@@ -16,8 +16,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Has the cluster take a snapshot, and checks that every node took it. */
@@ -64,21 +62,6 @@ public final class SnapshotCommand extends VenueCommand
         output.print(document, "snapshot taken by " + members.nodes().size() + " nodes at log position " +
             after.nodes().get(0).map(NodeStatus::snapshotLogPosition).orElseThrow());
         return 0;
-    }
-
-    /** @deprecated use {@link NewSnapshot#await}. */
-    @Deprecated
-    public static VenueStatus awaitSnapshot(final VenueStatus before, final Duration timeout)
-        throws InterruptedException
-    {
-        return NewSnapshot.await(before, timeout);
-    }
-
-    /** @deprecated use {@link NewSnapshot#isTaken}. */
-    @Deprecated
-    public static boolean isTaken(final List<Optional<NodeStatus>> before, final List<Optional<NodeStatus>> after)
-    {
-        return NewSnapshot.isTaken(before, after);
     }
 
     private static String positions(final VenueStatus status)

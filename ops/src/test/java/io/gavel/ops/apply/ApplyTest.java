@@ -250,7 +250,6 @@ class ApplyTest
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
         "BTC; the share BTC would be the asset BTC that BTC/USD trades",
-        "BTC --currency USD; the share BTC would be the asset BTC that BTC/USD trades",
         "USD --quote BTC; the share USD would be the asset USD that",
         "ON/USD; ON/USD would trade the asset of the share ON",
         "BTC/ON --tick 1; BTC/ON would be paid in the share ON" })

@@ -151,7 +151,8 @@ class ListingsAndDaysTest
         assertAudited("scheme", "figi:1");
         assertEquals("the asset ACME+ has no outside id", done("asset set ACME+ --outside-id none --why brief"));
         done("instrument delist ACME+ --why brief");
-        done("instrument add ACME/WS --currency USD --why brief");
+        done("asset add ACME/WS --decimals 0 --why brief");
+        done("instrument add ACME/WS --base ACME/WS --quote USD --why brief");
         done("instrument delist ACME/WS --why brief");
     }
 

@@ -48,7 +48,7 @@ class ShardsOnNodesTest
             .forEach(this::gavel);
         first.serve("courier");
         Stream.of("instrument add AAPL --tick 0.01", "participant add bob --new-password-file " + password,
-            "account create --for bob", "account create --for bob", "account deposit 1 1000 USD",
+            "account add --for bob", "account add --for bob", "account deposit 1 1000 USD",
             "account deposit 2 100 AAPL").forEach(this::gavel);
         for (final String order : List.of("sell 10 20.00 --account 2", "buy 10 20.00 --account 1"))
         {

@@ -263,7 +263,7 @@ class DemoTest
         final Path password = Files.writeString(temporary.resolve("password"), "s3cret\n");
         assertEquals("bob", json("participant", "add", "bob", "--new-password-file", password.toString())
             .path("name").asString());
-        final String account = json("account", "create", "--for", "bob").path("accountId").asString();
+        final String account = json("account", "add", "--for", "bob").path("accountId").asString();
         assertEquals("500.2500", json("account", "deposit", account, "500.25", "USD").path("balance").asString());
         assertEquals("400.0000", json("account", "withdraw", account, "100.25", "USD").path("balance").asString());
         assertEquals("7", json("account", "deposit", account, "7", "AAPL").path("balance").asString());

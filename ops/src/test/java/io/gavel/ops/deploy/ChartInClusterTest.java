@@ -47,8 +47,6 @@ class ChartInClusterTest
         {
             api = plane;
             api.start();
-            assertSucceeds(api.tool("kubectl", "apply", "--dry-run=server", "-f",
-                Path.of("deploy/kubernetes/nodes.yaml").toAbsolutePath().toString()).call(TIMEOUT));
             try (Kubelet machine = new Kubelet(api, containers))
             {
                 kubelet = machine;

@@ -335,30 +335,25 @@ class ChartTest
     @Test
     void shouldStartANodeOnItsIpv4AddressWhicheverComesFirst() throws IOException, InterruptedException
     {
-        final List<JsonNode> plain = new ArrayList<>();
-        new Yaml().loadAll(Files.readString(Path.of("deploy/kubernetes/nodes.yaml")))
-            .forEach(document -> plain.add(Output.JSON.valueToTree(document)));
         final Map<String, JsonNode> chart = render();
         for (final String file : List.of("node.properties", "gavel.follower.key", "verifier", "held-nodes"))
         {
             Files.createFile(dir.resolve(file));
         }
 
-        for (final Object each : List.of(plain, List.of(chart.get("Service v-node"), chart.get("StatefulSet v-node"))))
+        final JsonNode nodes =
+            Output.JSON.valueToTree(List.of(chart.get("Service v-node"), chart.get("StatefulSet v-node")));
+        assertEquals("[\"IPv4\"]", nodes.findPath("ipFamilies").toString());
+        assertEquals("status.podIPs", nodes.findPath("fieldPath").asString());
+        for (final String addresses : List.of("10.1.2.3", "10.1.2.3,fd00::3", "fd00::3,10.1.2.3"))
         {
-            final JsonNode nodes = Output.JSON.valueToTree(each);
-            assertEquals("[\"IPv4\"]", nodes.findPath("ipFamilies").toString());
-            assertEquals("status.podIPs", nodes.findPath("fieldPath").asString());
-            for (final String addresses : List.of("10.1.2.3", "10.1.2.3,fd00::3", "fd00::3,10.1.2.3"))
-            {
-                assertEquals(new Subprocess.Result(0, "node --config /tmp/node.properties"), start(nodes, addresses));
-                assertEquals(addresses.startsWith("fd00") ? "true" : null,
-                    TextFile.properties(dir.resolve("written")).get("gavel.status.all.addresses"));
-            }
-            assertTrue(start(nodes, "fd00::3,10.1.2.33").output().startsWith("waiting until"));
-            assertEquals(new Subprocess.Result(2, "a node needs an IPv4 address, and this pod has only fd00::3"),
-                start(nodes, "fd00::3"));
+            assertEquals(new Subprocess.Result(0, "node --config /tmp/node.properties"), start(nodes, addresses));
+            assertEquals(addresses.startsWith("fd00") ? "true" : null,
+                TextFile.properties(dir.resolve("written")).get("gavel.status.all.addresses"));
         }
+        assertTrue(start(nodes, "fd00::3,10.1.2.33").output().startsWith("waiting until"));
+        assertEquals(new Subprocess.Result(2, "a node needs an IPv4 address, and this pod has only fd00::3"),
+            start(nodes, "fd00::3"));
     }
 
     /** Runs a node's script, whose name is 10.1.2.3, until it would wait or start the node. */

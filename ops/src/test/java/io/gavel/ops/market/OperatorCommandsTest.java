@@ -335,7 +335,7 @@ class OperatorCommandsTest
             "account add --for 9 --status pending");
         answerParticipants();
         assertPrints("account 42 of bob is open",
-            assertSends("participantId=9|status=VERIFIED", new AddAccountDecoder(), "account create --for bob"));
+            assertSends("participantId=9|status=VERIFIED", new AddAccountDecoder(), "account add --for bob"));
         Run.against(venue, "instrument", "add", "LOTS");
         assertTrue(venue.lastCommand(new AddInstrumentDecoder()).contains("|why=unspecified|"));
         answerParticipants();

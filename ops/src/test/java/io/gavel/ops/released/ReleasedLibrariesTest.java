@@ -1,11 +1,5 @@
 package io.gavel.ops.released;
 
-import io.gavel.broker.Broker;
-import io.gavel.broker.maker.AvellanedaStoikov;
-import io.gavel.broker.maker.Maker;
-import io.gavel.broker.route.SmartRouter;
-import io.gavel.broker.web.BrokerServer;
-import io.gavel.broker.web.SettingsFile;
 import io.gavel.itch.receiver.ItchReceiver;
 import io.gavel.released.ReleasedTypes;
 import io.gavel.sandbox.Sandbox;
@@ -32,12 +26,5 @@ class ReleasedLibrariesTest
     {
         new ReleasedTypes("sandbox", "io.gavel.sandbox").within("io.gavel.sandbox")
             .check(List.of(TestVenue.class, Sandbox.class, SandboxGateways.class, SandboxFeed.class, Crowd.class));
-    }
-
-    @Test
-    void shouldKeepEveryReleasedSignatureOfTheBroker() throws Exception
-    {
-        new ReleasedTypes("broker", "io.gavel.broker").within("io.gavel.broker").check(List.of(Broker.class,
-            BrokerServer.class, SettingsFile.class, SmartRouter.class, Maker.class, AvellanedaStoikov.class));
     }
 }

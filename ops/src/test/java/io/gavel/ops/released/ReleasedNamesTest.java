@@ -24,10 +24,6 @@ class ReleasedNamesTest
         List.of("ops", "ops/admin", "ops/console", "ops/supervisor", "ops/replay", "ops/migration");
     private static final Pattern VARIABLE = Pattern.compile("[\"{](GAVEL_[A-Z_]+)[\":]");
     private static final Pattern KEY = Pattern.compile("\"(gavel\\.[a-z.]+)\"");
-    private static final Pattern PRINTED_FIELD = Pattern.compile("\"(\\w+)\":");
-    private static final Pattern WRITTEN_FIELD =
-        Pattern.compile("(?:\\.(?:put\\w*|set|Layout<>)\\(|ListPrinter\\(output,)\\s*\"([a-z]\\w*)\"");
-    private static final Pattern WORD = Pattern.compile("\"(?!gavel_|NULL_VAL)([A-Za-z]\\w*(?:\\.\\w+)*)\"");
 
     @Test
     void shouldKeepEveryReleasedConfigurationKey() throws Exception
@@ -45,63 +41,6 @@ class ReleasedNamesTest
         {
             scan(list, "environment", VARIABLE, reader);
         }
-        list.check();
-    }
-
-    /** Covers what {@link Calls} does not see: benchmarks, drills, streams, rare parameters and fields of failures. */
-    @Test
-    void shouldKeepEveryReleasedFieldNameInTheSources() throws IOException
-    {
-        final ReleasedList list = new ReleasedList("names");
-        scan(list, "launcher", PRINTED_FIELD, LAUNCHER);
-        scan(list, "launcher", PRINTED_FIELD, Path.of("../build-tools/test"));
-        scan(list, "launcher", PRINTED_FIELD, Path.of("deploy/pack"));
-        scan(list, "drill", WRITTEN_FIELD, sources("chaos-tests", "chaos/drill"));
-        for (final String module : Stream.concat(OPS_MODULES.stream(), Stream.of("benchmarks")).toList())
-        {
-            final String area = module.split("/")[0];
-            try (Stream<Path> parts = Files.list(sources(module, area)))
-            {
-                for (final Path part : parts.toList())
-                {
-                    scan(list, Files.isDirectory(part) ? area + "." + part.getFileName() : area, WRITTEN_FIELD, part);
-                }
-            }
-        }
-        // These write the fields of commands in other packages.
-        scan(list, "ops.trading", WRITTEN_FIELD, sources("ops/admin", "ops/action/DebtChanges.java"));
-        scan(list, "ops.clientgateway", WRITTEN_FIELD, sources("ops/admin", "ops/action/KeyChanges.java"));
-        scan(list, "ops.funding", WRITTEN_FIELD, sources("ops/admin", "ops/action/FundingTermsChanges.java"));
-        scan(list, "ops.market", WRITTEN_FIELD, sources("ops/admin", "ops/action/FeeChanges.java"));
-        scan(list, "ops.market", WRITTEN_FIELD, sources("ops/admin", "ops/action/CalendarChanges.java"));
-        // These write fields for benchmarks of other packages.
-        for (final String part : List.of("broker", "fix", "rest"))
-        {
-            scan(list, "benchmarks." + part, WRITTEN_FIELD, sources("benchmarks", "benchmarks/ServerRound.java"));
-        }
-        scan(list, "benchmarks.cluster", WRITTEN_FIELD, sources("benchmarks", "benchmarks/load"));
-        scan(list, "benchmarks.rest", WRITTEN_FIELD, sources("ops/supervisor", "ops/venue/SignedHttp.java"));
-        // These packages only translate, so their one-word strings are the words of a protocol.
-        for (final String protocol : List.of("v1", "binance", "alpaca", "dropcopy"))
-        {
-            scan(list, protocol, WORD, sources("client-gateway", "trading/" + protocol));
-        }
-        // Binance's market data is read there.
-        scan(list, "binance", Pattern.compile("\"(missingShards)\""), sources("client-gateway", "trading/marketdata"));
-        for (final String part : List.of("republish", "http", "alerts/AlertJson.java"))
-        {
-            scan(list, "market-data", WORD, sources("market-data-gateway", "gateway/" + part));
-        }
-        for (final String part : List.of("gateway", "process/Jvm.java"))
-        {
-            scan(list, "market-data", WORD, sources("libraries/server-support", part));
-        }
-        // The scan once took this property of the JDBC driver for a field. A database's URL may still have it.
-        list.add("market-data options");
-        scan(list, "sandbox", WORD, sources("ops", "ops/sandbox/SandboxRoutes.java"));
-        // The broker's settings have their TLS made there.
-        scan(list, "broker-settings", Pattern.compile("\"(TLS)\""), sources("libraries/server-support", "gateway"));
-        scan(list, "broker-settings", WORD, sources("extras/broker", "broker/web/SettingsFile.java"));
         list.check();
     }
 

@@ -50,7 +50,7 @@ class ShardCommandsTest
             "instrument add AAPL --tick 0.01", "instrument add MSFT --tick 0.01",
             "participant add bob --new-password-file " + dir.resolve("password"),
             "participant add eve --new-password-file " + dir.resolve("password"),
-            "account create --for bob", "account create --for eve", "account deposit 1 1000 USD",
+            "account add --for bob", "account add --for eve", "account deposit 1 1000 USD",
             "account deposit 2 100 AAPL"))
         {
             done(line);

@@ -41,7 +41,7 @@ class GuessesTest
             ok("participant add " + name + " --new-password-file \"" + password + "\"");
         }
         List.of("asset add USD --decimals 2", "asset add AAPL", "instrument add AAPL", "account add --for carol",
-            "account add --for dave", "account create --for dave", "account add --for house",
+            "account add --for dave", "account add --for dave", "account add --for house",
             "account deposit carol 1000 USD", "account deposit carol 5 AAPL").forEach(GuessesTest::ok);
         orderId = ok("order new AAPL buy 2 100.00 --account carol --json" + asCarol).json().path("orderId").asString();
     }

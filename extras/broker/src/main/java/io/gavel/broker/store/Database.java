@@ -36,10 +36,6 @@ import static java.lang.System.Logger.Level.WARNING;
  */
 public final class Database implements AutoCloseable
 {
-    /** @deprecated this is the format of release 0.2.0. Use {@link #format()}. */
-    @Deprecated
-    public static final int FORMAT = 1;
-
     private static final System.Logger LOG = System.getLogger(Database.class.getName());
     private static final int QUEUE_MAX = 16_384;
     private static final int GROUP_MAX = 1024;

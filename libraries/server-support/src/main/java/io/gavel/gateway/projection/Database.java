@@ -55,18 +55,6 @@ public interface Database
      */
     boolean claim(Connection connection, String table) throws SQLException;
 
-    /**
-     * Makes tables where they are missing, and takes the right to write.
-     *
-     * @deprecated tables made so have no version: use {@link Schema#claim}.
-     */
-    @Deprecated
-    default boolean claim(final Connection connection, final String table, final String... tables) throws SQLException
-    {
-        changeTables(connection, Migration.additive(tables).change());
-        return claim(connection, table);
-    }
-
     /** The writer has committed. Returns at once. */
     default void onCommitted()
     {

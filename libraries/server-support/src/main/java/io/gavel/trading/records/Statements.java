@@ -27,12 +27,6 @@ public final class Statements
     private final BiFunction<String, SQLException, RuntimeException> failure;
     private final Map<String, PreparedStatement> prepared = new HashMap<>();
 
-    /** @deprecated use {@link Sql.Mapper}. */
-    @Deprecated
-    public interface Mapper<T> extends Sql.Mapper<T>
-    {
-    }
-
     /** A failure is a {@link DatabaseException}. */
     public Statements(final Connection connection)
     {

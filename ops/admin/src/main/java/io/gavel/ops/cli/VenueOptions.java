@@ -16,7 +16,6 @@ import picocli.CommandLine.ParameterException;
 
 import javax.net.ssl.SSLContext;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -229,27 +228,6 @@ public final class VenueOptions
     public MarketDataGateways gateways(final Output output) throws IOException
     {
         return new MarketDataGateways(venue(output), search.gateway != null, output);
-    }
-
-    /** @deprecated use {@link MarketDataGateways#first}. */
-    @Deprecated
-    public URI gateway(final Output output) throws IOException
-    {
-        return gateways(output).first();
-    }
-
-    /** @deprecated use {@link MarketDataGateways#listing}. */
-    @Deprecated
-    public URI gateway(final Output output, final String symbol) throws IOException, InterruptedException
-    {
-        return gateways(output).listing(symbol);
-    }
-
-    /** @deprecated use {@link MarketDataGateways#history}. */
-    @Deprecated
-    public URI history(final Output output, final String symbol) throws IOException, InterruptedException
-    {
-        return gateways(output).history(symbol);
     }
 
     /** Logs on as an operator, unless {@code --participant} names somebody else. */

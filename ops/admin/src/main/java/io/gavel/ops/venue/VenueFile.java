@@ -297,11 +297,4 @@ public record VenueFile(
         properties.store(text, comment);
         Secrets.write(file, text.toString());
     }
-
-    /** @deprecated use {@link TextFile#properties}. */
-    @Deprecated
-    public static Properties load(final Path file) throws IOException
-    {
-        return TextFile.properties(file);
-    }
 }

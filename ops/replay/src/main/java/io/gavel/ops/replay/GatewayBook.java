@@ -1,7 +1,6 @@
 package io.gavel.ops.replay;
 
 import io.gavel.ops.cli.CommandFailure;
-import io.gavel.ops.venue.GatewayStatus;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.schema.Side;
 import tools.jackson.databind.JsonNode;
@@ -9,11 +8,9 @@ import tools.jackson.databind.JsonNode;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The book of one symbol as a gateway shows it.
@@ -27,22 +24,6 @@ public record GatewayBook(List<RecordedOrder> bids, List<RecordedOrder> asks)
     public static final long UNKNOWN_REFERENCE = 0;
 
     private static final int LEVELS_MAX = 1000;
-
-    /** @deprecated use {@link GatewayStatus#awaitEvent}. */
-    @Deprecated
-    public static void awaitEvent(final URI gateway, final long eventSeq, final Duration timeout)
-        throws InterruptedException
-    {
-        GatewayStatus.awaitEvent(gateway, eventSeq, timeout);
-    }
-
-    /** @deprecated use {@link GatewayStatus#statusAt}. */
-    @Deprecated
-    public static Optional<JsonNode> statusAt(final URI gateway, final long eventSeq, final Duration timeout)
-        throws InterruptedException
-    {
-        return GatewayStatus.statusAt(gateway, eventSeq, timeout);
-    }
 
     /**
      * Asks a gateway for every order, and checks that its price levels say the same.

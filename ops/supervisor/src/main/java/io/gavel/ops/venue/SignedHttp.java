@@ -23,7 +23,7 @@ import javax.crypto.Mac;
 import javax.net.ssl.SSLContext;
 
 /** Speaks the dialects with one key, as their documents have it and without the gateway's code. For any thread. */
-public class SignedHttp
+public final class SignedHttp
 {
     // Longer than the gateway's patience: a request that is given up here might still be on its way to the gateway.
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -26,10 +25,6 @@ public final class VenueChild
 
     /** Runs a gateway. */
     public static final String GATEWAY = "gateway";
-
-    /** @deprecated use {@link JvmFlags}. */
-    @Deprecated
-    public static final List<String> GATEWAY_FLAGS = List.of("-XX:MaxNewSize=80m", "-XX:MaxTenuringThreshold=1");
 
     /** Runs the command whose arguments are the lines of the configuration file. */
     static final String COMMAND = "command";
