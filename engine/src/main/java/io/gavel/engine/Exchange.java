@@ -23,6 +23,7 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;
 import io.gavel.engine.session.Throttling;
+import io.gavel.engine.shard.Absence;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.engine.snapshot.PublicHashes;
 import io.gavel.engine.snapshot.SnapshotLoader;

@@ -20,6 +20,8 @@ import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.risk.WorthLimits;
 import io.gavel.engine.session.Sessions;
+import io.gavel.engine.shard.state.Backlog;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.engine.trade.TradeHistory;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;

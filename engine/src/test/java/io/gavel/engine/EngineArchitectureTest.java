@@ -5,6 +5,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.gavel.engine.shard.state.Peer;
+import io.gavel.engine.shard.state.Shards;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

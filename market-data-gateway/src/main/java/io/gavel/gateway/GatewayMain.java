@@ -5,6 +5,7 @@ import io.gavel.monitoring.LogFormat;
 import io.gavel.names.JvmNames;
 import io.gavel.process.FatalErrors;
 import io.gavel.process.ShutdownHook;
+import io.gavel.settings.GatewayConfigurationException;
 
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -3,6 +3,8 @@ package io.gavel.gateway;
 import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.http.HttpServer;
 import io.gavel.gateway.republish.Republisher;
+import io.gavel.settings.GatewayConfigurationException;
+import io.gavel.tls.Certificates;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package io.gavel.gateway;
 import io.gavel.gateway.alerts.Users;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;
+import io.gavel.settings.GatewayConfigurationException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

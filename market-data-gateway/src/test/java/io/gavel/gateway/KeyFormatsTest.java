@@ -1,6 +1,7 @@
 package io.gavel.gateway;
 
 import io.gavel.suite.Prerequisites;
+import io.gavel.tls.CertifiedKey;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;

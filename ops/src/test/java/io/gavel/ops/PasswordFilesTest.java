@@ -6,7 +6,7 @@ import io.gavel.client.ScriptedConnection;
 import io.gavel.client.ScriptedVenue;
 import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.Secrets;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ScramSha256;
 import org.junit.jupiter.api.Test;

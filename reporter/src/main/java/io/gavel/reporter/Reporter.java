@@ -1,5 +1,6 @@
 package io.gavel.reporter;
 
+import io.gavel.database.Database;
 import io.gavel.events.EventSource;
 import io.gavel.events.LostEventsException;
 import io.gavel.events.PurgedEventsException;
@@ -13,7 +14,6 @@ import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.feed.FeedPace;
 import io.gavel.gateway.feed.FeedState;
-import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;

@@ -1,10 +1,10 @@
 package io.gavel.reporter;
 
+import io.gavel.database.Database;
+import io.gavel.database.DatabaseException;
+import io.gavel.database.PostgresDatabase;
+import io.gavel.database.SqliteDatabase;
 import io.gavel.gateway.feed.Checkpoint;
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.DatabaseException;
-import io.gavel.gateway.projection.PostgresDatabase;
-import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.reporter.ledger.Catalog;
 import io.gavel.reporter.ledger.JoinedLedger;
 import io.gavel.reporter.ledger.Ledger;

@@ -1,6 +1,7 @@
 package io.gavel.engine;
 
 import io.gavel.client.transport.Message;
+import io.gavel.engine.table.RowTable;
 import io.gavel.events.EventSource;
 import io.gavel.events.LostEvents;
 import io.gavel.events.LostEventsException;

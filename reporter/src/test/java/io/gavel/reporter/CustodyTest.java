@@ -1,8 +1,8 @@
 package io.gavel.reporter;
 
+import io.gavel.database.PostgresDatabase;
 import io.gavel.engine.ReportedVenue;
 import io.gavel.gateway.feed.VenueSnapshot;
-import io.gavel.gateway.projection.PostgresDatabase;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.reporter.report.Custody;
 import io.gavel.reporter.report.Format;

@@ -1,10 +1,10 @@
 package io.gavel.reporter;
 
+import io.gavel.database.Database;
+import io.gavel.database.PostgresDatabase;
+import io.gavel.database.SqliteDatabase;
 import io.gavel.gateway.FrozenStores;
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.PostgresDatabase;
 import io.gavel.gateway.projection.PostgresServer;
-import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.released.FrozenArchive;
 import io.gavel.reporter.ledger.Ledger;
 import io.gavel.reporter.report.Custody;

@@ -1,10 +1,10 @@
 package io.gavel.reporter;
 
 import io.gavel.client.PaymentArchive;
+import io.gavel.database.PostgresDatabase;
 import io.gavel.engine.ReportedBank;
 import io.gavel.engine.ReportedVenue;
 import io.gavel.engine.funding.Forgetting;
-import io.gavel.gateway.projection.PostgresDatabase;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.reporter.ledger.LedgerReader;
 import io.gavel.reporter.serve.LedgerPayments;

@@ -1,7 +1,7 @@
 package io.gavel.reporter;
 
+import io.gavel.database.Database;
 import io.gavel.engine.ReportedVenue;
-import io.gavel.gateway.projection.Database;
 import io.gavel.reporter.report.Format;
 import io.gavel.reporter.report.Query;
 import io.gavel.schema.RejectReason;

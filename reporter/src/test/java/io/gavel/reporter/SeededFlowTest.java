@@ -1,7 +1,7 @@
 package io.gavel.reporter;
 
+import io.gavel.database.PostgresDatabase;
 import io.gavel.engine.ReportedVenue;
-import io.gavel.gateway.projection.PostgresDatabase;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.reporter.ledger.Day;
 import io.gavel.reporter.ledger.LedgerReader;

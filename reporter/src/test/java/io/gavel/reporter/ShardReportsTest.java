@@ -2,11 +2,11 @@ package io.gavel.reporter;
 
 import io.gavel.client.query.ReportedShards;
 import io.gavel.client.transport.Message;
+import io.gavel.database.PostgresDatabase;
 import io.gavel.engine.ReportedBank;
 import io.gavel.engine.ReportedVenue;
 import io.gavel.events.EventSource;
 import io.gavel.gateway.feed.VenueSnapshot;
-import io.gavel.gateway.projection.PostgresDatabase;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.reporter.ledger.LedgerView;
 import io.gavel.reporter.report.Custody;

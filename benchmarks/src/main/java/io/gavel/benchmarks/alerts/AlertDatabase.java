@@ -1,10 +1,10 @@
 package io.gavel.benchmarks.alerts;
 
 import io.gavel.benchmarks.load.Wires;
+import io.gavel.database.PostgresConnections;
+import io.gavel.database.Sql;
 import io.gavel.gateway.alerts.Condition;
-import io.gavel.gateway.projection.PostgresConnections;
 import io.gavel.gateway.projection.PostgresServer;
-import io.gavel.gateway.projection.Sql;
 import io.gavel.notifier.Transaction;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.PGCopyOutputStream;

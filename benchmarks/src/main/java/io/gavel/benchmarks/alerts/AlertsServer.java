@@ -13,11 +13,11 @@ import io.gavel.gateway.alerts.Users;
 import io.gavel.gateway.alerts.Webhooks;
 import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.http.HttpServer;
-import io.gavel.gateway.http.HttpSettings;
 import io.gavel.gateway.republish.Republisher;
+import io.gavel.http.HttpSettings;
 import io.gavel.notifier.Notifier;
 import io.gavel.notifier.NotifierSettings;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 
 import java.io.BufferedReader;
 import java.io.IOException;

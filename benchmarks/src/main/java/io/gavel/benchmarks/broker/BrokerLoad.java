@@ -9,7 +9,7 @@ import io.gavel.client.Account;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.Shares;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;

@@ -12,7 +12,7 @@ import io.gavel.client.NewOrder;
 import io.gavel.client.ReplaceOrder;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.Shares;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.Side;

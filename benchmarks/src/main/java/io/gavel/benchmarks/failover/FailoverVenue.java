@@ -7,9 +7,9 @@ import io.gavel.chaos.drill.DrillVenue;
 import io.gavel.chaos.load.FaultClock;
 import io.gavel.chaos.load.TradingLoad;
 import io.gavel.ops.cli.CommandFailure;
-import io.gavel.ops.venue.GatewayStatus;
-import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.GatewayStatus;
+import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.Patience;
 
 import java.time.Duration;
 

@@ -1,6 +1,6 @@
 package io.gavel.benchmarks.failover;
 
-import io.gavel.ops.watch.BookStream;
+import io.gavel.ops.status.BookStream;
 import tools.jackson.databind.JsonNode;
 import java.net.URI;
 

@@ -1,8 +1,8 @@
 package io.gavel.benchmarks.fanout;
 
-import io.gavel.gateway.http.EventLoops;
 import io.gavel.gateway.republish.StreamInterval;
 import io.gavel.gateway.republish.TextFrame;
+import io.gavel.http.EventLoops;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;

@@ -1,7 +1,7 @@
 package io.gavel.benchmarks.feeds;
 
 import io.gavel.benchmarks.load.Schedule;
-import io.gavel.gateway.http.EventLoops;
+import io.gavel.http.EventLoops;
 import io.gavel.ops.cli.Output;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;

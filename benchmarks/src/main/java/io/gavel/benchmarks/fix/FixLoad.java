@@ -7,7 +7,7 @@ import io.gavel.benchmarks.load.Wires;
 import io.gavel.chaos.load.FixInitiator;
 import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.ops.cli.CommandFailure;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import quickfix.FieldNotFound;
 import quickfix.Message;
 import quickfix.field.ClOrdID;

@@ -12,7 +12,7 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.Table;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import io.gavel.venue.DriverDirectory;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;

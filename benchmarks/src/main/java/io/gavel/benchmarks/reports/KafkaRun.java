@@ -4,7 +4,7 @@ import io.gavel.chaos.kafka.KafkaBroker;
 import io.gavel.chaos.kafka.TopicReader;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Progress;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import io.gavel.reporter.kafka.KafkaExporter;
 import org.agrona.CloseHelper;
 import org.apache.kafka.clients.consumer.ConsumerRecord;

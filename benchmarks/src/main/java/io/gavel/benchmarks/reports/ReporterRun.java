@@ -1,16 +1,16 @@
 package io.gavel.benchmarks.reports;
 
-import io.gavel.gateway.projection.Sql;
-import io.gavel.gateway.projection.SqliteDatabase;
+import io.gavel.database.Sql;
+import io.gavel.database.SqliteDatabase;
+import io.gavel.database.Statements;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Progress;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import io.gavel.reporter.Kind;
 import io.gavel.reporter.Reporter;
 import io.gavel.reporter.ledger.Ledger;
 import io.gavel.reporter.report.Format;
 import io.gavel.reporter.report.Query;
-import io.gavel.trading.records.Statements;
 
 import java.io.IOException;
 import java.io.StringWriter;

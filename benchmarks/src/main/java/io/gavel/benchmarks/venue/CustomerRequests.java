@@ -2,9 +2,9 @@ package io.gavel.benchmarks.venue;
 
 import io.gavel.benchmarks.load.Wires;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.ops.venue.Shares;
 import io.gavel.ops.venue.SignedHttp;
-import io.gavel.ops.venue.VenueFile;
 import io.gavel.trading.keys.NewKey;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

@@ -10,8 +10,8 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Progress;
-import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.watch.StateHash;
 import io.gavel.venue.Members;
 

@@ -7,7 +7,7 @@ import io.gavel.benchmarks.load.StepStats;
 import io.gavel.benchmarks.load.Wires;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Progress;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.gavel.benchmarks.venue;
 
-import io.gavel.ops.venue.HttpAnswer;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.HttpAnswer;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.venue.Members;
 import java.io.IOException;
 import java.net.URI;

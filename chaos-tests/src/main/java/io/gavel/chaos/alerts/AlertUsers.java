@@ -4,7 +4,7 @@ import io.gavel.chaos.alerts.WanderingPrices.Share;
 import io.gavel.chaos.check.Violations;
 import io.gavel.gateway.alerts.Condition.Kind;
 import io.gavel.gateway.alerts.Users;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.gavel.chaos.check;
 
-import io.gavel.ops.venue.GatewayStatus;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.GatewayStatus;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import tools.jackson.databind.JsonNode;

@@ -1,7 +1,7 @@
 package io.gavel.chaos.check;
 
-import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.Patience;
 import io.gavel.venue.Listing;
 import tools.jackson.databind.JsonNode;
 import java.net.URI;

@@ -6,9 +6,9 @@ import io.gavel.chaos.check.Violations;
 import io.gavel.chaos.fault.FaultMakers;
 import io.gavel.chaos.load.TradingLoad;
 import io.gavel.itch.receiver.ItchBooks;
+import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.LocalVenue;
-import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.Patience;
 import io.gavel.schema.RejectReason;
 
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.gavel.chaos.kafka;
 
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.FreePorts;
-import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueChild;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;

@@ -3,7 +3,7 @@ package io.gavel.chaos.load;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.chaos.upgrade.LoadedClasses;
 import io.gavel.format.UncheckedIo;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;
 import io.gavel.process.Threads;

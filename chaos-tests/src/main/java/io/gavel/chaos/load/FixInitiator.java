@@ -1,6 +1,6 @@
 package io.gavel.chaos.load;
 
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import io.gavel.trading.fix.UserTags;
 import quickfix.ApplicationAdapter;
 import quickfix.CompositeLogFactory;

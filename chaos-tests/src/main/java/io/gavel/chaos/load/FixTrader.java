@@ -1,7 +1,7 @@
 package io.gavel.chaos.load;
 
 import io.gavel.chaos.load.FixJournal.Received;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import io.gavel.trading.fix.UserTags;
 import quickfix.Message;
 import quickfix.field.Headline;

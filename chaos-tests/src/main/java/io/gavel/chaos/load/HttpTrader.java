@@ -4,7 +4,7 @@ import io.gavel.chaos.load.HttpJournal.Claim;
 import io.gavel.chaos.load.HttpJournal.Entry;
 import io.gavel.ops.venue.SignedHttp.Reply;
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.SignedHttp;
 import tools.jackson.databind.JsonNode;
 

@@ -1,7 +1,7 @@
 package io.gavel.chaos.load;
 
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.LocalClientGateway;
-import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.SignedHttp;
 
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.gavel.chaos.retail;
 
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 

@@ -2,7 +2,7 @@ package io.gavel.chaos.retail;
 
 import io.gavel.chaos.check.Violations;
 import io.gavel.client.Account;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 
 import java.math.BigDecimal;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.gavel.chaos.retail;
 
 import io.gavel.chaos.check.Violations;
 import io.gavel.chaos.load.TradingLoad;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.Shares;
 import tools.jackson.databind.JsonNode;
 

@@ -6,7 +6,7 @@ import io.gavel.client.CorporateActionDesk.Payment;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.Secrets;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.Shares;
 import io.gavel.schema.Role;
 

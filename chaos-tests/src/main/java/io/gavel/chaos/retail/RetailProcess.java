@@ -1,8 +1,8 @@
 package io.gavel.chaos.retail;
 
+import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.FreePorts;
-import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueChild;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;

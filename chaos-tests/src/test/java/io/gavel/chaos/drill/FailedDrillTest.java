@@ -1,8 +1,8 @@
 package io.gavel.chaos.drill;
 
 import io.gavel.ops.Gavel;
-import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;

@@ -14,7 +14,7 @@ import io.gavel.cluster.backup.BackupContext;
 import io.gavel.cluster.backup.Restore;
 import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.ops.Gavel;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.ops.watch.VenueWatch;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;

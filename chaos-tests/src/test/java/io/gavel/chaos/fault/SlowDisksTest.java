@@ -8,7 +8,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.cluster.ProcessCluster;
 import io.gavel.cluster.StatusClient;
 import io.gavel.cluster.TestCluster;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.ops.watch.VenueWatch;
 import io.gavel.schema.RejectReason;
 import io.gavel.suite.Prerequisites;

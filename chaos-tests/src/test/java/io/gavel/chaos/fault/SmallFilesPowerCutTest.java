@@ -3,9 +3,9 @@ package io.gavel.chaos.fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gavel.gateway.Certificates;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.suite.Prerequisites;
+import io.gavel.tls.Certificates;
 import io.gavel.trading.fix.SessionDefinition;
 import io.gavel.trading.fix.SessionRegistry;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.gavel.trading.alpaca;
 
+import io.gavel.candle.DayEnd;
 import io.gavel.client.ExecutionReport;
-import io.gavel.gateway.history.DayEnd;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.ExecType;
 import io.gavel.trading.alpaca.AlpacaId.Kind;

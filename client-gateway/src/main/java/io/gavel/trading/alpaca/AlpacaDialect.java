@@ -1,6 +1,6 @@
 package io.gavel.trading.alpaca;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.KeyRights;
 import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Peer;

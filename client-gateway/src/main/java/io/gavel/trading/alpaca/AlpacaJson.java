@@ -1,6 +1,6 @@
 package io.gavel.trading.alpaca;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.trading.http.Errors;
 import io.gavel.trading.http.TradingJson;
 import tools.jackson.databind.node.ObjectNode;

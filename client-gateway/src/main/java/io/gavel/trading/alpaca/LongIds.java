@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import static io.gavel.gateway.republish.ApiException.check;
+import static io.gavel.http.ApiException.check;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**

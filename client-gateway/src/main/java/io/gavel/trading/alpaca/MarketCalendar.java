@@ -1,9 +1,9 @@
 package io.gavel.trading.alpaca;
 
+import io.gavel.candle.DayEnd;
 import io.gavel.client.TradingHours;
 import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
-import io.gavel.gateway.history.DayEnd;
 import io.gavel.schema.TradingPhase;
 import io.gavel.trading.service.Listings;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import static io.gavel.gateway.republish.ApiException.check;
+import static io.gavel.http.ApiException.check;
 import static io.gavel.trading.alpaca.AlpacaJson.object;
 
 /**

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-import static io.gavel.gateway.republish.ApiException.check;
+import static io.gavel.http.ApiException.check;
 
 /** A page of {@code GET /v2/orders}. Orders follow each other by {@code submitted_at}. */
 final class OrderList

@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-import static io.gavel.gateway.republish.ApiException.check;
+import static io.gavel.http.ApiException.check;
 import static io.gavel.trading.alpaca.AlpacaJson.name;
 import static io.gavel.trading.alpaca.AlpacaJson.object;
 import static io.gavel.trading.alpaca.AlpacaJson.unprocessable;

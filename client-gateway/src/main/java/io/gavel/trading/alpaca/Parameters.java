@@ -1,6 +1,6 @@
 package io.gavel.trading.alpaca;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.trading.http.TradingJson;
 import io.javalin.http.Context;
 import tools.jackson.core.JacksonException;
@@ -24,7 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 
-import static io.gavel.gateway.republish.ApiException.check;
+import static io.gavel.http.ApiException.check;
 
 /** The fields of a JSON body or a query. What is absent reads as null, what is wrong throws an ApiException. */
 final class Parameters

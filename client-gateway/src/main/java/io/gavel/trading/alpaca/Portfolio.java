@@ -2,7 +2,7 @@ package io.gavel.trading.alpaca;
 
 import io.gavel.client.Account;
 import io.gavel.client.TradingState;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.Side;
@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
-import static io.gavel.gateway.republish.ApiException.check;
+import static io.gavel.http.ApiException.check;
 import static io.gavel.trading.alpaca.AlpacaJson.decimal;
 import static io.gavel.trading.alpaca.AlpacaJson.notFound;
 import static io.gavel.trading.alpaca.AlpacaJson.object;

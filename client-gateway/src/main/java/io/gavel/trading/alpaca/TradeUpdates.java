@@ -1,7 +1,7 @@
 package io.gavel.trading.alpaca;
 
 import io.gavel.client.ExecutionReport;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.ExecType;
 import io.gavel.trading.alpaca.AlpacaId.Kind;
 import io.gavel.trading.http.Errors;
@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
-import static io.gavel.gateway.republish.ApiException.check;
+import static io.gavel.http.ApiException.check;
 import static io.gavel.trading.alpaca.AlpacaJson.decimal;
 import static io.gavel.trading.alpaca.AlpacaJson.object;
 import static io.gavel.trading.alpaca.AlpacaJson.time;

@@ -1,6 +1,6 @@
 package io.gavel.trading.binance;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.trading.binance.Endpoints.Endpoint;
 import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Peer;

@@ -1,6 +1,6 @@
 package io.gavel.trading.binance;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.trading.http.Errors;
 import io.gavel.trading.market.Upstream;
 import io.gavel.trading.marketdata.MarketGateways;

@@ -2,7 +2,7 @@ package io.gavel.trading.binance;
 
 import io.gavel.cache.RecentMap;
 import io.gavel.client.ExecutionReport;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdType;

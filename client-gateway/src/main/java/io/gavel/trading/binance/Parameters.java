@@ -1,6 +1,6 @@
 package io.gavel.trading.binance;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;

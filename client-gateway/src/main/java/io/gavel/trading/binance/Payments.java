@@ -5,7 +5,7 @@ import io.gavel.client.Payment;
 import io.gavel.client.PaymentListing;
 import io.gavel.client.PaymentPage;
 import io.gavel.client.Withdrawal;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;

@@ -1,7 +1,7 @@
 package io.gavel.trading.binance;
 
 import io.gavel.client.TradingState;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.trading.service.Listings;
 import io.gavel.venue.Listing;
 

@@ -1,7 +1,7 @@
 package io.gavel.trading.binance;
 
-import io.gavel.gateway.http.ClientLimits;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
+import io.gavel.http.ClientLimits;
 
 import java.net.InetAddress;
 import java.util.HashMap;

@@ -2,10 +2,10 @@ package io.gavel.trading.fix;
 
 import io.gavel.format.Directories;
 import io.gavel.format.Disks;
-import io.gavel.gateway.Certificates;
-import io.gavel.gateway.http.EventLoops;
 import io.gavel.gateway.projection.Retention;
+import io.gavel.http.EventLoops;
 import io.gavel.monitoring.Meters;
+import io.gavel.tls.Certificates;
 import io.gavel.trading.market.Upstream;
 import io.gavel.trading.marketdata.MarketGateways;
 import io.gavel.trading.service.TradingService;

@@ -1,6 +1,6 @@
 package io.gavel.trading.fix;
 
-import io.gavel.gateway.http.ClientLimits;
+import io.gavel.http.ClientLimits;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.Role;
 import io.gavel.trading.keys.Key;

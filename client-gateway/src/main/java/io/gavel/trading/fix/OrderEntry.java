@@ -1,5 +1,6 @@
 package io.gavel.trading.fix;
 
+import io.gavel.candle.DayEnd;
 import io.gavel.client.BackPressureException;
 import io.gavel.client.CancelOrder;
 import io.gavel.client.CommandRejectedException;
@@ -15,7 +16,6 @@ import io.gavel.client.TradingState;
 import io.gavel.client.UnknownSymbolException;
 import io.gavel.client.VersionMismatchException;
 import io.gavel.client.query.Futures;
-import io.gavel.gateway.history.DayEnd;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.trading.fix.Reports.Refusal;

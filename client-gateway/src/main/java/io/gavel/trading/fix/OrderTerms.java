@@ -1,9 +1,9 @@
 package io.gavel.trading.fix;
 
+import io.gavel.candle.DayEnd;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.NewOrder;
 import io.gavel.client.ReplaceOrder;
-import io.gavel.gateway.history.DayEnd;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.PostOnly;

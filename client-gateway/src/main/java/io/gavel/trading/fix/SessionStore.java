@@ -1,13 +1,13 @@
 package io.gavel.trading.fix;
 
+import io.gavel.database.CheckpointHold;
+import io.gavel.database.Migration;
+import io.gavel.database.Schema;
+import io.gavel.database.Sql;
+import io.gavel.database.SqliteDatabase;
+import io.gavel.database.Statements;
 import io.gavel.format.Directories;
-import io.gavel.gateway.projection.CheckpointHold;
-import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.Retention;
-import io.gavel.gateway.projection.Schema;
-import io.gavel.gateway.projection.Sql;
-import io.gavel.gateway.projection.SqliteDatabase;
-import io.gavel.trading.records.Statements;
 import quickfix.MessageStore;
 import quickfix.MessageUtils;
 import quickfix.SystemTime;

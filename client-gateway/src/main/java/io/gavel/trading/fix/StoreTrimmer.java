@@ -1,9 +1,9 @@
 package io.gavel.trading.fix;
 
-import io.gavel.gateway.projection.Migration;
+import io.gavel.database.Migration;
+import io.gavel.database.SqliteDatabase;
+import io.gavel.database.Statements;
 import io.gavel.gateway.projection.Retention;
-import io.gavel.gateway.projection.SqliteDatabase;
-import io.gavel.trading.records.Statements;
 import quickfix.MessageUtils;
 import quickfix.field.SendingTime;
 

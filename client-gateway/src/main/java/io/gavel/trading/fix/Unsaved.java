@@ -1,7 +1,7 @@
 package io.gavel.trading.fix;
 
+import io.gavel.database.Statements;
 import io.gavel.trading.fix.SessionStore.Mark;
-import io.gavel.trading.records.Statements;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.agrona.collections.LongHashSet;

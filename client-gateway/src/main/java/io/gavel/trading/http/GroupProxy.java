@@ -1,7 +1,7 @@
 package io.gavel.trading.http;
 
-import io.gavel.gateway.http.ClientLimits;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
+import io.gavel.http.ClientLimits;
 import org.eclipse.jetty.client.ByteBufferRequestContent;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;

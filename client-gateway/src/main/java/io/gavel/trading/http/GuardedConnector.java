@@ -1,7 +1,7 @@
 package io.gavel.trading.http;
 
-import io.gavel.gateway.http.ClientLimits;
-import io.gavel.gateway.http.LimitedConnector;
+import io.gavel.http.ClientLimits;
+import io.gavel.http.LimitedConnector;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Connection;

@@ -2,7 +2,7 @@ package io.gavel.trading.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.trading.marketdata.MarketRequest;
 import io.gavel.trading.marketdata.ShardedQueries;
 import tools.jackson.databind.node.ObjectNode;

@@ -2,7 +2,7 @@ package io.gavel.trading.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.GatewayStatusDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.trading.marketdata.MarketGateways;

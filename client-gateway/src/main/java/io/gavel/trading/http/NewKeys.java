@@ -1,7 +1,7 @@
 package io.gavel.trading.http;
 
 import io.gavel.client.query.Futures;
-import io.gavel.gateway.http.ClientLimits;
+import io.gavel.http.ClientLimits;
 import io.gavel.trading.keys.Keys;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;

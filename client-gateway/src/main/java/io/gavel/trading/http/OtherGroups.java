@@ -1,6 +1,6 @@
 package io.gavel.trading.http;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.monitoring.Meters;
 import io.gavel.schema.Role;
 import io.gavel.trading.groups.Group;

@@ -1,6 +1,6 @@
 package io.gavel.trading.http;
 
-import io.gavel.gateway.http.ClientLimits;
+import io.gavel.http.ClientLimits;
 import io.gavel.trading.keys.Key;
 import io.javalin.websocket.WsContext;
 import org.agrona.CloseHelper;

@@ -1,7 +1,7 @@
 package io.gavel.trading.http;
 
 import io.gavel.client.RefusedOrder;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.RejectReason;
 import io.gavel.trading.service.Refusals;
 

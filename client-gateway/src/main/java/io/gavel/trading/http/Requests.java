@@ -1,10 +1,10 @@
 package io.gavel.trading.http;
 
-import io.gavel.gateway.ServedCertificate;
-import io.gavel.gateway.http.ClientLimits;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
+import io.gavel.http.ClientLimits;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.Role;
+import io.gavel.tls.ServedCertificate;
 import io.gavel.trading.groups.NotServedException;
 import io.gavel.trading.keys.Key;
 import io.javalin.config.RoutesConfig;

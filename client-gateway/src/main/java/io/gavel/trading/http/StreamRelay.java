@@ -1,6 +1,6 @@
 package io.gavel.trading.http;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.ClientConnector;
 import org.eclipse.jetty.io.ManagedSelector;

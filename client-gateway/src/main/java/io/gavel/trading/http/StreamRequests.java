@@ -1,6 +1,6 @@
 package io.gavel.trading.http;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.trading.marketdata.MarketGateways;
 import io.gavel.trading.marketdata.ShardedQueries;
 import tools.jackson.core.JacksonException;

@@ -1,6 +1,6 @@
 package io.gavel.trading.http;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.StreamReadFeature;

@@ -1,12 +1,12 @@
 package io.gavel.trading.http;
 
-import io.gavel.gateway.ServedCertificate;
-import io.gavel.gateway.http.ClientLimits;
-import io.gavel.gateway.http.HttpSettings;
-import io.gavel.gateway.http.JavalinServer;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
+import io.gavel.http.ClientLimits;
+import io.gavel.http.HttpSettings;
+import io.gavel.http.JavalinServer;
 import io.gavel.monitoring.Meters;
 import io.gavel.threads.VitalThreads;
+import io.gavel.tls.ServedCertificate;
 import io.gavel.trading.groups.GroupsFile;
 import io.gavel.trading.groups.ParticipantSet;
 import io.gavel.trading.keys.Key;

@@ -3,7 +3,7 @@ package io.gavel.trading.keys;
 import io.gavel.client.ApiKey;
 import io.gavel.client.OwnedKey;
 import io.gavel.client.query.Futures;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.Role;
 import io.gavel.trading.keys.KeyCache.Entry;
 import io.gavel.trading.link.Coalesced;

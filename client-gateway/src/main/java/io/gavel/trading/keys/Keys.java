@@ -7,7 +7,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.Identity;
 import io.gavel.client.OwnedKey;
 import io.gavel.client.QueryRejectedException;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.Role;
 import io.gavel.venue.Feature;

@@ -1,6 +1,6 @@
 package io.gavel.trading.market;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.process.Threads;
 import io.gavel.text.MessageParts;
 import io.gavel.threads.VitalThreads;

@@ -2,8 +2,8 @@ package io.gavel.trading.marketdata;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.gavel.gateway.republish.ApiException;
-import io.gavel.gateway.republish.ShardIds;
+import io.gavel.http.ApiException;
+import io.gavel.http.ShardIds;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.gavel.trading.marketdata;
 
-import io.gavel.gateway.republish.ShardIds;
+import io.gavel.http.ShardIds;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.ArrayList;

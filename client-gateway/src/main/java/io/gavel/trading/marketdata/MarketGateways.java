@@ -3,7 +3,7 @@ package io.gavel.trading.marketdata;
 import tools.jackson.databind.JsonNode;
 
 import io.gavel.client.Placement;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.names.JvmNames;
 import io.gavel.venue.Listing;
 import io.gavel.venue.ShardMap;

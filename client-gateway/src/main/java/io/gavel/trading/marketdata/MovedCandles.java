@@ -1,6 +1,6 @@
 package io.gavel.trading.marketdata;
 
-import io.gavel.gateway.history.CandleInterval;
+import io.gavel.candle.CandleInterval;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

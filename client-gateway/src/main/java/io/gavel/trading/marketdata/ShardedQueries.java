@@ -1,7 +1,7 @@
 package io.gavel.trading.marketdata;
 
-import io.gavel.gateway.republish.ApiException;
-import io.gavel.gateway.republish.ShardIds;
+import io.gavel.http.ApiException;
+import io.gavel.http.ShardIds;
 import io.gavel.text.HttpBodies;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.ObjectMapper;

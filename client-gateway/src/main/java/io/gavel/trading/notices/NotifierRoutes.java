@@ -1,6 +1,6 @@
 package io.gavel.trading.notices;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.notifier.Notifier;
 import io.gavel.notifier.NotifierApi;
 import io.gavel.notifier.Passes;

@@ -2,7 +2,7 @@ package io.gavel.trading.notices;
 
 import io.gavel.cache.RecentMap;
 import io.gavel.client.QueryRejectedException;
-import io.gavel.gateway.projection.DatabaseException;
+import io.gavel.database.DatabaseException;
 import io.gavel.notifier.Notice;
 import io.gavel.notifier.Notifier;
 import io.gavel.notifier.Outbox;

@@ -1,5 +1,6 @@
 package io.gavel.trading.records;
 
+import io.gavel.database.Statements;
 import org.agrona.collections.Int2ObjectHashMap;
 
 import java.util.ArrayList;

@@ -1,7 +1,8 @@
 package io.gavel.trading.records;
 
+import io.gavel.database.Database;
+import io.gavel.database.Statements;
 import io.gavel.format.UnknownFormatException;
-import io.gavel.gateway.projection.Database;
 import io.gavel.trading.groups.NotServedException;
 import io.gavel.trading.groups.ParticipantSet;
 

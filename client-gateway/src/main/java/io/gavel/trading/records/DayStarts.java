@@ -1,5 +1,8 @@
 package io.gavel.trading.records;
 
+import io.gavel.database.Sql;
+import io.gavel.database.Statements;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -7,7 +10,6 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.concurrent.TimeUnit;
-import io.gavel.gateway.projection.Sql;
 
 /**
  * When the venue last closed and rolled its day, by log time.

@@ -1,9 +1,10 @@
 package io.gavel.trading.records;
 
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.Migration;
-import io.gavel.gateway.projection.Schema;
-import io.gavel.gateway.projection.Sql;
+import io.gavel.database.Database;
+import io.gavel.database.Migration;
+import io.gavel.database.Schema;
+import io.gavel.database.Sql;
+import io.gavel.database.Statements;
 import io.gavel.process.Threads;
 import org.agrona.CloseHelper;
 

@@ -1,6 +1,7 @@
 package io.gavel.trading.records;
 
 import io.gavel.client.ExecutionReport;
+import io.gavel.database.Statements;
 import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradeReversedDecoder;

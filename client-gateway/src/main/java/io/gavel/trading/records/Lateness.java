@@ -1,5 +1,7 @@
 package io.gavel.trading.records;
 
+import io.gavel.database.Statements;
+
 import java.util.List;
 
 /**

@@ -1,16 +1,17 @@
 package io.gavel.trading.records;
 
 import io.gavel.client.OutOfReachException;
+import io.gavel.database.Database;
+import io.gavel.database.PostgresDatabase;
+import io.gavel.database.Schema;
+import io.gavel.database.SqliteDatabase;
+import io.gavel.database.Statements;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.PostgresDatabase;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.gateway.projection.ProjectionWriter;
 import io.gavel.gateway.projection.Retention;
-import io.gavel.gateway.projection.Schema;
-import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.trading.groups.NotServedException;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;

@@ -1,5 +1,6 @@
 package io.gavel.trading.records;
 
+import io.gavel.database.Statements;
 import io.gavel.trading.records.Blocks.Batches;
 import io.gavel.trading.records.Blocks.Choice;
 import io.gavel.trading.records.Blocks.Span;

@@ -1,8 +1,9 @@
 package io.gavel.trading.records;
 
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.DatabaseException;
-import io.gavel.gateway.projection.Migration;
+import io.gavel.database.Database;
+import io.gavel.database.DatabaseException;
+import io.gavel.database.Migration;
+import io.gavel.database.Statements;
 import io.gavel.gateway.projection.Progress;
 
 import java.sql.Connection;

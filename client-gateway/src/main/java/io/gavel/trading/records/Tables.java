@@ -1,11 +1,12 @@
 package io.gavel.trading.records;
 
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.Migration;
+import io.gavel.database.Database;
+import io.gavel.database.Migration;
+import io.gavel.database.Schema;
+import io.gavel.database.Sql;
+import io.gavel.database.SqliteDatabase;
+import io.gavel.database.Statements;
 import io.gavel.gateway.projection.Progress;
-import io.gavel.gateway.projection.Schema;
-import io.gavel.gateway.projection.Sql;
-import io.gavel.gateway.projection.SqliteDatabase;
 
 import java.sql.Connection;
 import java.sql.SQLException;

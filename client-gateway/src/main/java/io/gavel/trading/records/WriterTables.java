@@ -1,7 +1,8 @@
 package io.gavel.trading.records;
 
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.Sql;
+import io.gavel.database.Database;
+import io.gavel.database.Sql;
+import io.gavel.database.Statements;
 import io.gavel.process.Threads;
 import org.agrona.CloseHelper;
 

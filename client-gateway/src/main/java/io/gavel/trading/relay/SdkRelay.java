@@ -1,13 +1,13 @@
 package io.gavel.trading.relay;
 
-import io.gavel.gateway.Certificates;
 import io.gavel.gateway.feed.FeedDriver;
-import io.gavel.gateway.http.ClientLimits;
-import io.gavel.gateway.http.EventLoops;
-import io.gavel.gateway.http.HttpSettings;
+import io.gavel.http.ClientLimits;
+import io.gavel.http.EventLoops;
+import io.gavel.http.HttpSettings;
 import io.gavel.monitoring.Meters;
 import io.gavel.process.AgentThread;
 import io.gavel.proof.RelayFrame;
+import io.gavel.tls.Certificates;
 import io.gavel.trading.http.WebServer;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.KnownMembers;

@@ -11,7 +11,7 @@ import io.gavel.client.PaymentLists;
 import io.gavel.client.PaymentPage;
 import io.gavel.client.VersionMismatchException;
 import io.gavel.client.Withdrawal;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.RejectReason;

@@ -1,5 +1,6 @@
 package io.gavel.trading.service;
 
+import io.gavel.candle.DayEnd;
 import io.gavel.client.DayRoll;
 import io.gavel.client.GavelClient;
 import io.gavel.client.InstrumentGroup;
@@ -7,7 +8,6 @@ import io.gavel.client.TradingHours;
 import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
 import io.gavel.client.UnknownSymbolException;
-import io.gavel.gateway.history.DayEnd;
 import io.gavel.schema.TradingPhase;
 import io.gavel.trading.marketdata.MarketGateways;
 import io.gavel.venue.Asset;

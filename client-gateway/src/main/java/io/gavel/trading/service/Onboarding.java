@@ -1,7 +1,7 @@
 package io.gavel.trading.service;
 
 import io.gavel.client.OnboardingDesk;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.trading.keys.FirstKey;

@@ -1,6 +1,6 @@
 package io.gavel.trading.v1;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.trading.http.TradingJson;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.service.OrderId;

@@ -1,7 +1,7 @@
 package io.gavel.trading.v1;
 
 import io.gavel.client.Payment;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;

@@ -1,7 +1,7 @@
 package io.gavel.trading.v1;
 
 import io.gavel.client.Account;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.KeyRights;
 import io.gavel.trading.http.Errors;
 import io.gavel.trading.http.Peer;

@@ -1,6 +1,6 @@
 package io.gavel.trading.v1;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.Role;
 import io.gavel.trading.http.Post;

@@ -2,13 +2,14 @@ package io.gavel.trading.v1;
 
 import io.gavel.client.ApiKey;
 import io.gavel.format.Resources;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
+import io.gavel.http.Download;
+import io.gavel.http.TraderReports;
 import io.gavel.openapi.ApiPage;
 import io.gavel.openapi.ApiPageRoutes;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.Role;
 import io.gavel.trading.http.Dialect;
-import io.gavel.trading.http.Download;
 import io.gavel.trading.http.Post;
 import io.gavel.trading.http.RefusedRequest;
 import io.gavel.trading.http.Requests;

@@ -1,7 +1,7 @@
 package io.gavel.trading.alpaca;
 
+import io.gavel.candle.DayEnd;
 import io.gavel.client.TradingHours;
-import io.gavel.gateway.history.DayEnd;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 

@@ -1,7 +1,7 @@
 package io.gavel.trading.fix;
 
+import io.gavel.database.CheckpointHold;
 import io.gavel.gateway.FrozenStores;
-import io.gavel.gateway.projection.CheckpointHold;
 import io.gavel.trading.fix.SessionStore.Mark;
 import io.netty.buffer.Unpooled;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,6 +1,6 @@
 package io.gavel.trading.fix;
 
-import io.gavel.gateway.http.EventLoops;
+import io.gavel.http.EventLoops;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;

@@ -2,9 +2,9 @@ package io.gavel.trading.groups;
 
 import io.gavel.client.NewOrder;
 import io.gavel.client.transport.Gateways;
-import io.gavel.gateway.Certificates;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.Side;
+import io.gavel.tls.Certificates;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.DialectClient;
 import io.gavel.trading.SigningClient;

@@ -1,8 +1,8 @@
 package io.gavel.trading.http;
 
-import io.gavel.gateway.Certificates;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.KeyRights;
+import io.gavel.tls.Certificates;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.keys.Networks;

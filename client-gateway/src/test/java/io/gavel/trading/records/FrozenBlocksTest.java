@@ -3,8 +3,8 @@ package io.gavel.trading.records;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.SqliteDatabase;
+import io.gavel.database.Database;
+import io.gavel.database.SqliteDatabase;
 import io.gavel.released.FrozenArchive;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;

@@ -1,7 +1,7 @@
 package io.gavel.trading.records;
 
+import io.gavel.database.SqliteDatabase;
 import io.gavel.format.UnknownFormatException;
-import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.released.FrozenArchive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package io.gavel.trading.records;
 
 import io.gavel.client.WorthLimit;
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.SqliteDatabase;
+import io.gavel.database.Database;
+import io.gavel.database.SqliteDatabase;
 import io.gavel.released.FrozenArchive;
 import io.gavel.schema.Scope;
 import io.gavel.schema.WorthType;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.client.ExecutionReport;
+import io.gavel.database.Database;
+import io.gavel.database.SqliteDatabase;
 import io.gavel.gateway.FrozenStores;
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.released.FrozenArchive;
 import io.gavel.schema.ExecType;
 import io.gavel.trading.ClientGateway;

@@ -1,15 +1,15 @@
 package io.gavel.trading.records;
 
 import io.gavel.client.ExecutionReport;
+import io.gavel.database.Database;
+import io.gavel.database.SqliteDatabase;
 import io.gavel.events.LostEvents;
 import io.gavel.events.LostEventsException;
 import io.gavel.gateway.ReplayedBatches;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
-import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.gateway.projection.Retention;
-import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import org.awaitility.Awaitility;

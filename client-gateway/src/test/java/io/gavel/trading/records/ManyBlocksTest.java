@@ -1,11 +1,12 @@
 package io.gavel.trading.records;
 
+import io.gavel.database.Database;
+import io.gavel.database.Sql;
+import io.gavel.database.SqliteDatabase;
+import io.gavel.database.Statements;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.VenueSnapshot;
-import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.Retention;
-import io.gavel.gateway.projection.Sql;
-import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.trading.records.RecordsQuery.Cursor;
 import io.gavel.trading.records.RecordsReader.Page;

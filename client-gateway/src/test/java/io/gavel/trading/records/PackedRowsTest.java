@@ -1,6 +1,6 @@
 package io.gavel.trading.records;
 
-import io.gavel.gateway.projection.DatabaseException;
+import io.gavel.database.DatabaseException;
 import org.junit.jupiter.api.Test;
 
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.gavel.trading.records;
 
+import io.gavel.database.SqliteDatabase;
 import io.gavel.gateway.ReplayedBatches;
 import io.gavel.gateway.projection.Retention;
-import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.schema.Scope;
 import io.gavel.schema.WorthLimitNearEncoder;
 import io.gavel.schema.WorthType;

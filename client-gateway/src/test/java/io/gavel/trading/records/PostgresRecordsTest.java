@@ -2,10 +2,10 @@ package io.gavel.trading.records;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gavel.database.Database;
+import io.gavel.database.Migration;
+import io.gavel.database.PostgresDatabase;
 import io.gavel.gateway.FrozenStores;
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.Migration;
-import io.gavel.gateway.projection.PostgresDatabase;
 import io.gavel.gateway.projection.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;

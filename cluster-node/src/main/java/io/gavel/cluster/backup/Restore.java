@@ -22,7 +22,7 @@ import io.gavel.cluster.storage.Replay;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.cluster.storage.TailRepair;
 import io.gavel.engine.Lineage;
-import io.gavel.engine.Shards;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Feature;
 

@@ -1,8 +1,8 @@
 package io.gavel.cluster.metrics;
 
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.market.Markets;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
 import io.gavel.venue.ShardMap;

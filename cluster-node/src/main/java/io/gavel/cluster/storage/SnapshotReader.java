@@ -5,7 +5,7 @@ import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.SnapshotMark;
 import io.aeron.cluster.codecs.SnapshotMarkerDecoder;
 import io.gavel.engine.snapshot.PublicHashes;
-import io.gavel.engine.snapshot.StateHash;
+import io.gavel.engine.table.StateHash;
 import io.gavel.schema.SnapshotEndDecoder;
 import io.gavel.schema.SnapshotEventPositionDecoder;
 import io.gavel.venue.SchemaVersion;

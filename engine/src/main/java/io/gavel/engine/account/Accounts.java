@@ -1,10 +1,10 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
-import io.gavel.engine.RowTable;
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.table.ArrayCopier;
+import io.gavel.engine.table.RowTable;
 import io.gavel.schema.AccountStatus;
 import java.util.Arrays;
 

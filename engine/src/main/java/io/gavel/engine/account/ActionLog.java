@@ -1,9 +1,9 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.Ints;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
-import io.gavel.engine.Lists;
+import io.gavel.engine.table.Ints;
+import io.gavel.engine.table.Lists;
 import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.SnapshotLoggedActionDecoder;
 import io.gavel.schema.SnapshotLoggedActionEncoder;

@@ -1,6 +1,6 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.SortedKeys;
+import io.gavel.engine.table.SortedKeys;
 import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.collections.IntArrayQueue;
 import org.agrona.collections.Long2LongCounterMap;

@@ -1,8 +1,8 @@
 package io.gavel.engine.account;
 
 import io.gavel.engine.Behaviour;
-import io.gavel.engine.Lists;
 import io.gavel.engine.row.PagedRows;
+import io.gavel.engine.table.Lists;
 import io.gavel.venue.Feature;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

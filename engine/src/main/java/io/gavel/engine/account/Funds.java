@@ -1,9 +1,9 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.ArrayCopier;
-import io.gavel.engine.RowTable;
 import io.gavel.engine.id.Ids;
 import io.gavel.engine.row.MarkedRows;
+import io.gavel.engine.table.ArrayCopier;
+import io.gavel.engine.table.RowTable;
 import io.gavel.venue.FundsTotal;
 import io.gavel.venue.ShardMap;
 import org.agrona.collections.Int2ObjectHashMap;

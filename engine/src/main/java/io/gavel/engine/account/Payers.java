@@ -1,6 +1,6 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.Lists;
+import io.gavel.engine.table.Lists;
 
 import java.util.ArrayList;
 import java.util.List;

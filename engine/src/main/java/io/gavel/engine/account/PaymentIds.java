@@ -1,9 +1,9 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.Ints;
 import io.gavel.engine.row.HashIndex;
 import io.gavel.engine.row.PagedInts;
 import io.gavel.engine.row.PagedRows;
+import io.gavel.engine.table.Ints;
 import org.agrona.collections.Long2LongHashMap;
 
 /** The id of each payment's row, and the hour in which it was made, in four bytes a row. */

@@ -1,10 +1,10 @@
 package io.gavel.engine.account;
 
 import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Lists;
-import io.gavel.engine.SortedKeys;
 import io.gavel.engine.row.HashIndex;
 import io.gavel.engine.row.PagedInts;
+import io.gavel.engine.table.Lists;
+import io.gavel.engine.table.SortedKeys;
 import org.agrona.collections.IntObjPredicate;
 import org.agrona.collections.Object2IntHashMap;
 

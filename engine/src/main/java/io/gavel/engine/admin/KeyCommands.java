@@ -1,6 +1,5 @@
 package io.gavel.engine.admin;
 
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Admission;
 import io.gavel.engine.capacity.Table;
@@ -11,6 +10,7 @@ import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
 import io.gavel.engine.shard.Commands;
 import io.gavel.engine.shard.Filling;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.schema.*;
 import io.gavel.venue.Feature;
 import io.gavel.venue.Roles;

@@ -1,7 +1,6 @@
 package io.gavel.engine.admin;
 
 import io.gavel.engine.ParticipantCredential;
-import io.gavel.engine.RowTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
 import io.gavel.engine.account.IdentityChecks;
@@ -11,6 +10,7 @@ import io.gavel.engine.funding.Fields;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
+import io.gavel.engine.table.RowTable;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.IdentityCheckedEncoder;
 import io.gavel.schema.OnboardTraderDecoder;

@@ -1,7 +1,5 @@
 package io.gavel.engine.admin;
 
-import io.gavel.engine.Ints;
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.calendar.TradingCalendar;
@@ -12,6 +10,8 @@ import io.gavel.engine.market.Calendars;
 import io.gavel.engine.market.Markets;
 import io.gavel.engine.market.Phases;
 import io.gavel.engine.shard.NewDay;
+import io.gavel.engine.shard.state.Shards;
+import io.gavel.engine.table.Ints;
 import io.gavel.schema.*;
 import io.gavel.venue.Feature;
 

@@ -1,6 +1,5 @@
 package io.gavel.engine.admin;
 
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.order.MassCancel;
@@ -9,6 +8,7 @@ import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.shard.Commands;
 import io.gavel.engine.shard.Controls;
 import io.gavel.engine.shard.Filling;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.schema.CancelOrdersDecoder;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;

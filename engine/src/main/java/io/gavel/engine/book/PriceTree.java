@@ -1,7 +1,7 @@
 package io.gavel.engine.book;
 
-import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.table.ArrayCopier;
 import io.gavel.schema.Side;
 import java.util.Arrays;
 

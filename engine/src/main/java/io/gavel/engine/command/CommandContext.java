@@ -1,7 +1,6 @@
 package io.gavel.engine.command;
 
 import io.gavel.engine.Limits;
-import io.gavel.engine.RowTable;
 import io.gavel.engine.SymbolTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Admission;
@@ -12,6 +11,7 @@ import io.gavel.engine.event.ReportEncoder;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.session.Answer;
 import io.gavel.engine.session.InboundMessage;
+import io.gavel.engine.table.RowTable;
 import io.gavel.schema.AdminReportEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;

@@ -1,7 +1,5 @@
 package io.gavel.engine.funding;
 
-import io.gavel.engine.Lists;
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.Ledger;
@@ -13,6 +11,8 @@ import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.shard.Commands;
 import io.gavel.engine.shard.FundsMoves;
 import io.gavel.engine.shard.SharedDebts;
+import io.gavel.engine.shard.state.Shards;
+import io.gavel.engine.table.Lists;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.BalanceAdjustedEncoder;
 import io.gavel.schema.CorporateActionType;

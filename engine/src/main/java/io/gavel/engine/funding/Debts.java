@@ -1,12 +1,12 @@
 package io.gavel.engine.funding;
 
-import io.gavel.engine.Ints;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
 import io.gavel.engine.account.Debtors;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.shard.FundsMoves;
+import io.gavel.engine.table.Ints;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SettleDebtDecoder;
 import io.gavel.venue.Feature;

@@ -1,12 +1,12 @@
 package io.gavel.engine.funding;
 
-import io.gavel.engine.Lists;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.Payment;
 import io.gavel.engine.account.Place;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.funding.Versions.Version;
+import io.gavel.engine.table.Lists;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;

@@ -1,8 +1,8 @@
 package io.gavel.engine.funding;
 
-import io.gavel.engine.Ints;
 import io.gavel.engine.SymbolTable;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.table.Ints;
 import io.gavel.schema.AddDestinationDecoder;
 import org.agrona.sbe.MessageDecoderFlyweight;
 

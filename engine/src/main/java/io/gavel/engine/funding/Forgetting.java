@@ -1,11 +1,11 @@
 package io.gavel.engine.funding;
 
-import io.gavel.engine.Lists;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.ActionLog;
 import io.gavel.engine.account.Payment;
 import io.gavel.engine.account.Payments;
 import io.gavel.engine.account.Place;
+import io.gavel.engine.table.Lists;
 import io.gavel.schema.ReportDepositDecoder;
 import io.gavel.schema.RequestWithdrawalDecoder;
 import io.gavel.schema.RestateWithdrawalDecoder;

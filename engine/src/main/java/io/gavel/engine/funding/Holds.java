@@ -1,12 +1,12 @@
 package io.gavel.engine.funding;
 
 import io.gavel.engine.Limits;
-import io.gavel.engine.Lists;
 import io.gavel.engine.account.Debtors;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.shard.SharedDebts;
+import io.gavel.engine.table.Lists;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Feature;

@@ -1,6 +1,5 @@
 package io.gavel.engine.funding;
 
-import io.gavel.engine.Lists;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.FundingTerms;
@@ -10,6 +9,7 @@ import io.gavel.engine.account.Payment;
 import io.gavel.engine.account.Place;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.funding.Versions.Version;
+import io.gavel.engine.table.Lists;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.PlacePaymentDecoder;
 import io.gavel.schema.RejectReason;

@@ -1,6 +1,5 @@
 package io.gavel.engine.funding;
 
-import io.gavel.engine.Lists;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.ActionLog;
 import io.gavel.engine.account.Custody;
@@ -8,6 +7,7 @@ import io.gavel.engine.account.FundingTerms;
 import io.gavel.engine.account.Payment;
 import io.gavel.engine.account.Place;
 import io.gavel.engine.command.CommandContext;
+import io.gavel.engine.table.Lists;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SnapshotLoggedActionDecoder;
 

@@ -1,6 +1,5 @@
 package io.gavel.engine.funding;
 
-import io.gavel.engine.Lists;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.Destinations;
@@ -13,6 +12,7 @@ import io.gavel.engine.account.Place;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.funding.Versions.Version;
 import io.gavel.engine.risk.KillSwitches;
+import io.gavel.engine.table.Lists;
 import io.gavel.schema.CancelWithdrawalDecoder;
 import io.gavel.schema.DecideWithdrawalDecoder;
 import io.gavel.schema.PaymentKind;

@@ -29,8 +29,8 @@ public final class BracketExits
     private final DueExits dueExits;
     private final Matcher matcher;
     private final PreTradeRisk risk;
-    private final MeansChecks means;
-    private final RoomChecks room;
+    private final LimitAndBalanceChecks limitsAndBalances;
+    private final CapacityChecks capacity;
     private final NewOrders newOrders;
     private final Candidate candidate;
     private final UnsafeBuffer clOrdIdText = new UnsafeBuffer(new byte[ClOrdId.WORDS_MAX * Long.BYTES]);
@@ -44,8 +44,8 @@ public final class BracketExits
         this.matcher = matcher;
         dueExits = openOrders.dueExits;
         risk = new PreTradeRisk(venue);
-        means = new MeansChecks(venue, fillCheck);
-        room = new RoomChecks(venue);
+        limitsAndBalances = new LimitAndBalanceChecks(venue, fillCheck);
+        capacity = new CapacityChecks(venue);
         newOrders = new NewOrders(venue, reports, openOrders);
         candidate = Candidate.forNewOrders(venue);
     }
@@ -143,11 +143,11 @@ public final class BracketExits
         {
             return reason;
         }
-        reason = means.checkNewOrder(candidate);
+        reason = limitsAndBalances.checkNewOrder(candidate);
         if (NONE != reason)
         {
             return reason;
         }
-        return room.checkBounds(candidate, owner);
+        return capacity.checkBounds(candidate, owner);
     }
 }

@@ -34,8 +34,8 @@ public final class OrderEntry
     private final ClOrdIdUse idUse;
     private final PreTradeRisk risk;
     private final MarketChecks market;
-    private final MeansChecks means;
-    private final RoomChecks room;
+    private final LimitAndBalanceChecks limitsAndBalances;
+    private final CapacityChecks capacity;
     private final NewOrders newOrders;
     private final Candidate candidate;
     private final OrderForm form;
@@ -54,8 +54,8 @@ public final class OrderEntry
         idUse = new ClOrdIdUse(venue, admission);
         risk = new PreTradeRisk(venue);
         market = new MarketChecks(venue, fillCheck);
-        means = new MeansChecks(venue, fillCheck);
-        room = new RoomChecks(venue);
+        limitsAndBalances = new LimitAndBalanceChecks(venue, fillCheck);
+        capacity = new CapacityChecks(venue);
         newOrders = new NewOrders(venue, reports, openOrders);
         candidate = Candidate.forNewOrders(venue);
         form = candidate.form;
@@ -185,17 +185,17 @@ public final class OrderEntry
         {
             return reason;
         }
-        reason = means.checkNewOrder(candidate);
+        reason = limitsAndBalances.checkNewOrder(candidate);
         if (NONE != reason)
         {
             return reason;
         }
-        reason = room.checkBounds(candidate, owner);
+        reason = capacity.checkBounds(candidate, owner);
         if (NONE != reason)
         {
             return reason;
         }
-        return room.checkCapacity(candidate, owner);
+        return capacity.checkCapacity(candidate, owner);
     }
 
     private RejectReason checkRareTerms()
@@ -238,7 +238,7 @@ public final class OrderEntry
             return reason;
         }
         // A market buy usually just stops where its cash ends. One whose sender could bring more cash is asked first.
-        return form.areFundsRequired || candidate.mayFetchFunds ? means.checkMarketBuy(candidate) : NONE;
+        return form.areFundsRequired || candidate.mayFetchFunds ? limitsAndBalances.checkMarketBuy(candidate) : NONE;
     }
 
     private void reject(

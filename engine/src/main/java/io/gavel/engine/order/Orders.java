@@ -1,6 +1,5 @@
 package io.gavel.engine.order;
 
-import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
@@ -9,6 +8,7 @@ import io.gavel.engine.id.Ids;
 import io.gavel.engine.instrument.WatchedOrders;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.row.RowLists;
+import io.gavel.engine.table.ArrayCopier;
 import io.gavel.schema.*;
 
 import java.util.Arrays;

@@ -34,8 +34,8 @@ public final class Replaces
     private final ClOrdIdUse idUse;
     private final PreTradeRisk risk;
     private final MarketChecks market;
-    private final MeansChecks means;
-    private final RoomChecks room;
+    private final LimitAndBalanceChecks limitsAndBalances;
+    private final CapacityChecks capacity;
     private final OrderFinder finder;
     private final Order order;
     private final Candidate candidate;
@@ -59,8 +59,8 @@ public final class Replaces
         idUse = new ClOrdIdUse(venue, admission);
         risk = new PreTradeRisk(venue);
         market = new MarketChecks(venue, fillCheck);
-        means = new MeansChecks(venue, fillCheck);
-        room = new RoomChecks(venue);
+        limitsAndBalances = new LimitAndBalanceChecks(venue, fillCheck);
+        capacity = new CapacityChecks(venue);
         finder = new OrderFinder(venue);
         order = finder.order;
         candidate = Candidate.forReplacesOf(venue, order);
@@ -185,7 +185,7 @@ public final class Replaces
         {
             return reason;
         }
-        reason = means.checkReplace(candidate);
+        reason = limitsAndBalances.checkReplace(candidate);
         if (NONE != reason)
         {
             return reason;
@@ -194,7 +194,7 @@ public final class Replaces
         {
             return RejectReason.CL_ORD_IDS_FULL;
         }
-        return room.checkReplace(candidate, owner);
+        return capacity.checkReplace(candidate, owner);
     }
 
     private RejectReason checkNewId(final Participant owner)

@@ -1,6 +1,7 @@
 package io.gavel.engine.participant;
 
-import io.gavel.engine.ArrayCopier;
+import io.gavel.engine.table.ArrayCopier;
+
 import java.util.Arrays;
 
 /**

@@ -1,10 +1,10 @@
 package io.gavel.engine.query;
 
-import io.gavel.engine.Ints;
 import io.gavel.engine.Venue;
 import io.gavel.engine.id.Ids;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
+import io.gavel.engine.table.Ints;
 import io.gavel.schema.DirectoryQueryDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Selection;

@@ -1,6 +1,5 @@
 package io.gavel.engine.query;
 
-import io.gavel.engine.Lists;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.Destinations;
@@ -11,6 +10,7 @@ import io.gavel.engine.account.Payments;
 import io.gavel.engine.admin.Permissions;
 import io.gavel.engine.funding.Doubts;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.table.Lists;
 import io.gavel.schema.DestinationReplyEncoder;
 import io.gavel.schema.FundingTermsReplyEncoder;
 import io.gavel.schema.PaymentKind;

@@ -6,7 +6,7 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.venue.Feature;
 import io.gavel.venue.ShardMap;
 
-import static io.gavel.engine.RowTable.NIL;
+import static io.gavel.engine.table.RowTable.NIL;
 
 /** Frees the balances of shares that a trader no longer has, so that his rows don't grow with the years. */
 public final class EmptyBalances

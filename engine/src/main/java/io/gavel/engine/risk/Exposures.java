@@ -1,8 +1,8 @@
 package io.gavel.engine.risk;
 
-import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.RowTable;
+import io.gavel.engine.table.ArrayCopier;
+import io.gavel.engine.table.RowTable;
 import io.gavel.schema.Side;
 import java.util.Arrays;
 import java.util.function.IntPredicate;

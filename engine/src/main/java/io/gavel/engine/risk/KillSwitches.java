@@ -1,7 +1,7 @@
 package io.gavel.engine.risk;
 
-import io.gavel.engine.RowTable;
-import io.gavel.engine.SortedKeys;
+import io.gavel.engine.table.RowTable;
+import io.gavel.engine.table.SortedKeys;
 import io.gavel.schema.Scope;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2LongHashMap;

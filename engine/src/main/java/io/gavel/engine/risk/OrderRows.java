@@ -3,7 +3,7 @@ package io.gavel.engine.risk;
 import io.gavel.engine.Venue;
 import io.gavel.engine.instrument.Instrument;
 
-import static io.gavel.engine.RowTable.NIL;
+import static io.gavel.engine.table.RowTable.NIL;
 
 /**
  * Where an order's balances and exposures are: each is looked up once for all checks of the order. A row that is not

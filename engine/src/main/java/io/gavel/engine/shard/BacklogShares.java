@@ -1,9 +1,9 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.Shards;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.session.InboundMessage;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.AddApiKeyDecoder;
 import io.gavel.schema.AddParticipantDecoder;
@@ -13,7 +13,7 @@ import io.gavel.schema.SetAccountStatusDecoder;
 import io.gavel.venue.AdminCommand;
 import io.gavel.venue.Feature;
 
-/** Decides how much of the {@link io.gavel.engine.Backlog} a client's command may use. */
+/** Decides how much of the {@link io.gavel.engine.shard.state.Backlog} a client's command may use. */
 record BacklogShares(CommandContext context)
 {
     boolean hasRoomFor(final int copies)

@@ -1,10 +1,10 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SetAccountStatusEncoder;

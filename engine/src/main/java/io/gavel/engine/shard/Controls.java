@@ -1,10 +1,10 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.ControlTable;
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.session.InboundMessage;
+import io.gavel.engine.shard.state.ControlTable;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.schema.HaltDecoder;
 import io.gavel.schema.HaltEncoder;
 import io.gavel.schema.RejectReason;

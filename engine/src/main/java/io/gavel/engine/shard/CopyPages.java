@@ -2,8 +2,6 @@ package io.gavel.engine.shard;
 
 import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
-import io.gavel.engine.Peer;
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.RequestKeys;
@@ -26,6 +24,8 @@ import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.risk.WorthRow;
 import io.gavel.engine.shard.Filling.Part;
+import io.gavel.engine.shard.state.Peer;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.schema.AddAccountEncoder;
 import io.gavel.schema.AddApiKeyEncoder;
 import io.gavel.schema.AddAssetEncoder;

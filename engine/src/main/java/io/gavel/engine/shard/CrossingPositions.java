@@ -1,12 +1,12 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.OrderRows;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.venue.Feature;
 
 /**

@@ -1,8 +1,8 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.session.InboundMessage;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.schema.HaltDecoder;
 import io.gavel.schema.KillDecoder;
 import io.gavel.schema.RejectReason;

@@ -1,8 +1,8 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.risk.LimitTable;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.schema.Scope;
 import io.gavel.venue.Feature;
 

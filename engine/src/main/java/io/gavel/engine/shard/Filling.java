@@ -1,9 +1,9 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.KeptItems;
 import io.gavel.engine.Limits;
-import io.gavel.engine.RowTable;
 import io.gavel.engine.Venue;
+import io.gavel.engine.shard.state.KeptItems;
+import io.gavel.engine.table.RowTable;
 import io.gavel.schema.Scope;
 
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.PeerDebts;
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;
@@ -11,6 +9,8 @@ import io.gavel.engine.capacity.Table;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.shard.state.PeerDebts;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.schema.DebtChangedEncoder;
 import io.gavel.schema.FundsReceivedEncoder;
 import io.gavel.schema.FundsSentEncoder;

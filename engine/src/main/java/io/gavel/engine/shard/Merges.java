@@ -1,10 +1,10 @@
 package io.gavel.engine.shard;
 
 import io.gavel.engine.Lineage;
-import io.gavel.engine.Peer;
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.shard.state.Peer;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.schema.EventsMergedEncoder;
 import io.gavel.schema.MergePointDecoder;
 import io.gavel.venue.Epochs;

@@ -1,10 +1,10 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.Lists;
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.ActionLog;
 import io.gavel.engine.command.CommandContext;
+import io.gavel.engine.shard.state.Shards;
+import io.gavel.engine.table.Lists;
 import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SnapshotLoggedActionDecoder;

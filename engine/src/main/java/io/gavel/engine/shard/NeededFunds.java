@@ -1,17 +1,17 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.Admission;
 import io.gavel.engine.event.ReportEncoder;
 import io.gavel.engine.order.Candidate;
 import io.gavel.engine.order.OrderNeeds;
-import io.gavel.engine.order.RoomChecks;
+import io.gavel.engine.order.CapacityChecks;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.session.InboundMessage;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.venue.Feature;
@@ -33,7 +33,7 @@ final class NeededFunds
     private final SharedLimits limits;
     private final WaitingOrders waitingOrders;
     private final Admission admission;
-    private final RoomChecks room;
+    private final CapacityChecks capacity;
 
     // What the last review asks for.
     private boolean lacksBase;
@@ -48,7 +48,7 @@ final class NeededFunds
         this.waitingOrders = waitingOrders;
         shards = venue.shards();
         admission = new Admission(venue);
-        room = new RoomChecks(venue);
+        capacity = new CapacityChecks(venue);
     }
 
     boolean mayFetch(final InboundMessage command, final Connection connection)
@@ -171,6 +171,6 @@ final class NeededFunds
         {
             return NONE;
         }
-        return room.checkCapacity(candidate, venue.participants().get(candidate.rows.participantId));
+        return capacity.checkCapacity(candidate, venue.participants().get(candidate.rows.participantId));
     }
 }

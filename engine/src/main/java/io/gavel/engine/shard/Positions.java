@@ -1,9 +1,9 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.venue.Feature;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.IntHashSet;

@@ -1,14 +1,14 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.KeptItems;
-import io.gavel.engine.Lease;
-import io.gavel.engine.Peer;
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.session.InboundMessage;
+import io.gavel.engine.shard.state.KeptItems;
+import io.gavel.engine.shard.state.Lease;
+import io.gavel.engine.shard.state.Peer;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.schema.AddShardDecoder;
 import io.gavel.schema.ChangeSymbolDecoder;
 import io.gavel.schema.EndMoveEncoder;

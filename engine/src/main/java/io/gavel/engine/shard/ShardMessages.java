@@ -1,9 +1,6 @@
 package io.gavel.engine.shard;
 
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Peer;
-import io.gavel.engine.PeerDebts;
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.RequestKeys;
@@ -15,6 +12,9 @@ import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.shard.ShardReplies.Asker;
+import io.gavel.engine.shard.state.Peer;
+import io.gavel.engine.shard.state.PeerDebts;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.schema.ApplyCopiesDecoder;
 import io.gavel.schema.AwaitCopiesDecoder;
 import io.gavel.schema.AwaitFundsDecoder;

@@ -1,16 +1,16 @@
 package io.gavel.engine.shard;
 
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Ints;
-import io.gavel.engine.Peer;
-import io.gavel.engine.Runs;
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.fee.FeeTiers;
 import io.gavel.engine.fee.TradedVolumes;
 import io.gavel.engine.order.Orders;
+import io.gavel.engine.shard.state.Peer;
+import io.gavel.engine.shard.state.Runs;
+import io.gavel.engine.shard.state.Shards;
+import io.gavel.engine.table.Ints;
 import io.gavel.schema.CopyReplyEncoder;
 import io.gavel.schema.FundsReplyEncoder;
 import io.gavel.schema.MergeReplyEncoder;

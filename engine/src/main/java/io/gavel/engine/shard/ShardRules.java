@@ -1,9 +1,7 @@
 package io.gavel.engine.shard;
 
 import io.gavel.engine.ClOrdId;
-import io.gavel.engine.CutOff;
 import io.gavel.engine.OtherClusters;
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.event.ReportEncoder;
@@ -17,6 +15,8 @@ import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
+import io.gavel.engine.shard.state.CutOff;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ResumeDecoder;
 import io.gavel.schema.TradingPhase;

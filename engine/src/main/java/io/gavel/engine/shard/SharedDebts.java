@@ -1,10 +1,5 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.Ints;
-import io.gavel.engine.Peer;
-import io.gavel.engine.PeerDebts;
-import io.gavel.engine.Shards;
-import io.gavel.engine.SortedKeys;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Debtors;
 import io.gavel.engine.account.Ledger;
@@ -12,6 +7,11 @@ import io.gavel.engine.capacity.Admission;
 import io.gavel.engine.capacity.Reserve;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.shard.state.Peer;
+import io.gavel.engine.shard.state.PeerDebts;
+import io.gavel.engine.shard.state.Shards;
+import io.gavel.engine.table.Ints;
+import io.gavel.engine.table.SortedKeys;
 import io.gavel.schema.DebtReplyEncoder;
 import io.gavel.schema.ReceiveDebtsDecoder;
 import io.gavel.schema.RejectReason;

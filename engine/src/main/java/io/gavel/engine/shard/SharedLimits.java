@@ -1,12 +1,12 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Funds;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.risk.OrderRows;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Feature;

@@ -1,6 +1,5 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.Shards;
 import io.gavel.engine.Venue;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
@@ -10,6 +9,7 @@ import io.gavel.engine.order.OrderForm;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.session.InboundMessage;
+import io.gavel.engine.shard.state.Shards;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.TradingPhase;

@@ -1,8 +1,8 @@
 package io.gavel.engine.snapshot;
 
-import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.SnapshotOutput;
 import io.gavel.engine.Venue;
+import io.gavel.engine.table.ArrayCopier;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;

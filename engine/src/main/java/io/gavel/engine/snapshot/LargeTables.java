@@ -1,6 +1,5 @@
 package io.gavel.engine.snapshot;
 
-import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
@@ -9,6 +8,7 @@ import io.gavel.engine.id.Ids;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.participant.IdBlocks;
 import io.gavel.engine.risk.Exposures;
+import io.gavel.engine.table.ArrayCopier;
 import io.gavel.engine.trade.TradeHistory;
 
 /** The tables that grow with trading: a venue's own, or a copy of them. */

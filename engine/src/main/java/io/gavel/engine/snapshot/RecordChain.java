@@ -1,6 +1,7 @@
 package io.gavel.engine.snapshot;
 
 import io.gavel.engine.SnapshotOutput;
+import io.gavel.engine.table.StateHash;
 import org.agrona.DirectBuffer;
 
 /** Counts and hashes the records of one snapshot on their way to a target. */

@@ -1,15 +1,15 @@
 package io.gavel.engine.snapshot;
 
-import io.gavel.engine.CopyLog;
-import io.gavel.engine.KeptItems;
-import io.gavel.engine.Peer;
-import io.gavel.engine.PeerDebts;
-import io.gavel.engine.Runs;
-import io.gavel.engine.Shards;
-import io.gavel.engine.SortedKeys;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Debtors;
 import io.gavel.engine.account.Funds;
+import io.gavel.engine.shard.state.CopyLog;
+import io.gavel.engine.shard.state.KeptItems;
+import io.gavel.engine.shard.state.Peer;
+import io.gavel.engine.shard.state.PeerDebts;
+import io.gavel.engine.shard.state.Runs;
+import io.gavel.engine.shard.state.Shards;
+import io.gavel.engine.table.SortedKeys;
 import io.gavel.schema.SnapshotControlDecoder;
 import io.gavel.schema.SnapshotControlEncoder;
 import io.gavel.schema.SnapshotCopyDecoder;

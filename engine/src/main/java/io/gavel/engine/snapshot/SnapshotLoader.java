@@ -36,6 +36,7 @@ import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.Session;
+import io.gavel.engine.table.StateHash;
 import io.gavel.schema.*;
 import io.gavel.schema.SnapshotEarlierIdsDecoder;
 import io.gavel.schema.SnapshotIdentityChecksDecoder;

@@ -1,12 +1,12 @@
 package io.gavel.engine.snapshot;
 
-import io.gavel.engine.Ints;
 import io.gavel.engine.Venue;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.fee.FeeTiers;
 import io.gavel.engine.fee.TradedVolumes;
 import io.gavel.engine.fee.Volumes;
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.table.Ints;
 import io.gavel.schema.SnapshotFeeTiersDecoder;
 import io.gavel.schema.SnapshotFeeTiersEncoder;
 import io.gavel.schema.SnapshotVolumeDayDecoder;

@@ -1,7 +1,7 @@
 package io.gavel.engine.trade;
 
-import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.table.ArrayCopier;
 import java.util.function.LongUnaryOperator;
 
 /**

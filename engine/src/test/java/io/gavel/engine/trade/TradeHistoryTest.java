@@ -1,9 +1,9 @@
 package io.gavel.engine.trade;
 
-import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.NumberedIds;
+import io.gavel.engine.table.ArrayCopier;
 import io.gavel.schema.Side;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.gavel.trading;
 
 import io.gavel.client.NewOrder;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.Side;
 import io.gavel.trading.binance.BinanceDialect;
 import io.gavel.trading.http.WebServer;

@@ -1,11 +1,11 @@
 package io.gavel.events;
 
-import io.gavel.gateway.projection.DatabaseException;
-import io.gavel.gateway.projection.PostgresDatabase;
+import io.gavel.database.DatabaseException;
+import io.gavel.database.PostgresDatabase;
+import io.gavel.database.Schema;
+import io.gavel.database.Sql;
+import io.gavel.database.SqliteDatabase;
 import io.gavel.gateway.projection.Projection;
-import io.gavel.gateway.projection.Schema;
-import io.gavel.gateway.projection.Sql;
-import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.released.ReleasedTypes;
 import io.gavel.venue.Epochs;
 import org.junit.jupiter.api.Tag;

@@ -3,12 +3,12 @@ package io.gavel.gateway;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gavel.database.Migration;
+import io.gavel.database.Schema;
+import io.gavel.database.Sql;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.feed.Checkpoint;
-import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.PostgresServer;
-import io.gavel.gateway.projection.Schema;
-import io.gavel.gateway.projection.Sql;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.gavel.notifier;
 
-import io.gavel.gateway.http.EventLoops;
+import io.gavel.http.EventLoops;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

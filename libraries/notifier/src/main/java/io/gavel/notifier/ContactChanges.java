@@ -1,7 +1,7 @@
 package io.gavel.notifier;
 
 import com.interaso.webpush.WebPush;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import tools.jackson.databind.JsonNode;
 
 import java.nio.charset.StandardCharsets;

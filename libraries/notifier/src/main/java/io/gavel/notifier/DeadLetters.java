@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * The messages that were given up, for an operator. Every method blocks, and throws an
- * {@link io.gavel.gateway.projection.DatabaseException} while the database is away.
+ * {@link io.gavel.database.DatabaseException} while the database is away.
  */
 public final class DeadLetters
 {

@@ -1,6 +1,6 @@
 package io.gavel.notifier;
 
-import io.gavel.gateway.projection.DatabaseException;
+import io.gavel.database.DatabaseException;
 import io.gavel.monitoring.Meters;
 import io.gavel.process.Threads;
 import io.gavel.threads.VitalThreads;

@@ -1,7 +1,7 @@
 package io.gavel.notifier;
 
 import com.interaso.webpush.VapidKeys;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

@@ -1,9 +1,9 @@
 package io.gavel.notifier;
 
+import io.gavel.database.DatabaseException;
 import io.gavel.format.SyncedFiles;
-import io.gavel.gateway.GatewayConfigurationException;
-import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.monitoring.Meters;
+import io.gavel.settings.GatewayConfigurationException;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;

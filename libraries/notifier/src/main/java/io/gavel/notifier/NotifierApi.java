@@ -1,7 +1,7 @@
 package io.gavel.notifier;
 
 import io.gavel.format.Resources;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.JsonNode;

@@ -1,9 +1,9 @@
 package io.gavel.notifier;
 
-import io.gavel.gateway.GatewayConfigurationException;
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.PostgresDatabase;
-import io.gavel.gateway.projection.SqliteDatabase;
+import io.gavel.database.Database;
+import io.gavel.database.PostgresDatabase;
+import io.gavel.database.SqliteDatabase;
+import io.gavel.settings.GatewayConfigurationException;
 import io.gavel.settings.Settings;
 
 import java.nio.file.Path;

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * cause is stored elsewhere, it is stored together with a <em>cursor</em>: how far that source has been read.
  *
  * <p>Every method blocks. Those without a {@link Transaction} throw an
- * {@link io.gavel.gateway.projection.DatabaseException} while the database is away.
+ * {@link io.gavel.database.DatabaseException} while the database is away.
  */
 public final class Outbox
 {

@@ -1,6 +1,6 @@
 package io.gavel.notifier;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

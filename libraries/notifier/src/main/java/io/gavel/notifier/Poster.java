@@ -1,6 +1,6 @@
 package io.gavel.notifier;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.FullHttpRequest;

@@ -1,10 +1,10 @@
 package io.gavel.notifier;
 
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.DatabaseException;
-import io.gavel.gateway.projection.Schema;
-import io.gavel.gateway.projection.Sql;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.database.Database;
+import io.gavel.database.DatabaseException;
+import io.gavel.database.Schema;
+import io.gavel.database.Sql;
+import io.gavel.http.ApiException;
 import io.gavel.process.Threads;
 import org.agrona.CloseHelper;
 

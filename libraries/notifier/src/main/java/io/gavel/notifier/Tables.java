@@ -1,9 +1,9 @@
 package io.gavel.notifier;
 
-import io.gavel.gateway.GatewayConfigurationException;
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.Migration;
-import io.gavel.gateway.projection.Schema;
+import io.gavel.database.Database;
+import io.gavel.database.Migration;
+import io.gavel.database.Schema;
+import io.gavel.settings.GatewayConfigurationException;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package io.gavel.notifier;
 
-import io.gavel.gateway.projection.Sql;
+import io.gavel.database.Sql;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 

@@ -1,7 +1,7 @@
 package io.gavel.notifier;
 
-import io.gavel.gateway.Certificates;
 import io.gavel.notifier.Connections.Times;
+import io.gavel.tls.Certificates;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;

@@ -1,6 +1,6 @@
 package io.gavel.notifier;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import org.awaitility.Awaitility;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;

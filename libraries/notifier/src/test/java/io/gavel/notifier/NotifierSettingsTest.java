@@ -1,6 +1,6 @@
 package io.gavel.notifier;
 
-import io.gavel.gateway.GatewayConfigurationException;
+import io.gavel.settings.GatewayConfigurationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

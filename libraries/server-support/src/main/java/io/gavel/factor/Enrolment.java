@@ -1,7 +1,7 @@
 package io.gavel.factor;
 
 import io.gavel.crypto.Crypto;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;

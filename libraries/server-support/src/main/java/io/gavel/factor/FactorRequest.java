@@ -1,6 +1,6 @@
 package io.gavel.factor;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 
 /** The body of a request. Each step reads the fields that it needs. */
 record FactorRequest(String id, String label, String challenge, String code, Passkey passkey)

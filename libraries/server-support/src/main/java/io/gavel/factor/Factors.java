@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import io.gavel.crypto.Crypto;
 import io.gavel.factor.Enrolment.Factor;
 import io.gavel.factor.Enrolment.Kind;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 import java.security.MessageDigest;

@@ -37,13 +37,8 @@ class ModulesTest
     // One compares with the times of files, and the other is a broker's client.
     private static final Set<String> MAY_ASK_THE_SYSTEM = Set.of("SessionRegistry.java", "FixClient.java");
 
-    // Below io.gavel. They stay because a class keeps its released name: take packages out, and add none.
-    private static final Set<String> SPLIT_PACKAGES = Set.of(
-        "client", "cluster", "itch.receiver",
-        "gateway", "gateway.history", "gateway.http", "gateway.projection", "gateway.republish",
-        "ops.apply", "ops.capacity", "ops.cli", "ops.itch", "ops.report", "ops.storage", "ops.trading", "ops.upgrade",
-        "ops.venue", "ops.watch",
-        "trading.http", "trading.records", "trading.v1");
+    // Below io.gavel. The simulation and two benchmarks reach into these: take packages out, and add none.
+    private static final Set<String> SPLIT_PACKAGES = Set.of("client", "cluster", "itch.receiver");
 
     // A module may also use what these may use.
     private static final Map<String, Set<String>> ARROWS = Map.ofEntries(

@@ -1,17 +1,17 @@
 package io.gavel.gateway.alerts;
 
+import io.gavel.database.Sql;
 import io.gavel.format.SyncedFiles;
-import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.book.CheckpointFile;
 import io.gavel.gateway.book.Markets;
 import io.gavel.gateway.feed.Checkpoint;
-import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.republish.Republisher;
-import io.gavel.gateway.republish.ShardIds;
+import io.gavel.http.ShardIds;
 import io.gavel.notifier.Notifier;
 import io.gavel.notifier.NotifierSettings;
 import io.gavel.notifier.Store;
 import io.gavel.notifier.Transaction;
+import io.gavel.settings.GatewayConfigurationException;
 import org.agrona.collections.LongArrayList;
 
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.gavel.gateway.alerts;
 
+import io.gavel.database.Migration;
+import io.gavel.database.PostgresDatabase;
+import io.gavel.database.Schema;
 import io.gavel.gateway.book.OutsideMarkets;
-import io.gavel.gateway.projection.Migration;
-import io.gavel.gateway.projection.PostgresDatabase;
-import io.gavel.gateway.projection.Schema;
-import io.gavel.gateway.republish.ShardIds;
+import io.gavel.http.ShardIds;
 import io.gavel.notifier.AlertCall;
 import io.gavel.notifier.Transaction;
 

@@ -1,6 +1,6 @@
 package io.gavel.gateway.alerts;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

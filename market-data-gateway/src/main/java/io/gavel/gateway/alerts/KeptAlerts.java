@@ -2,7 +2,7 @@ package io.gavel.gateway.alerts;
 
 import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.gateway.book.Trade;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.venue.Listing;
 import org.agrona.collections.IntHashSet;
 import org.agrona.collections.Long2LongHashMap;

@@ -1,6 +1,6 @@
 package io.gavel.gateway.alerts;
 
-import io.gavel.gateway.republish.ShardIds;
+import io.gavel.http.ShardIds;
 import io.gavel.notifier.AlertCall;
 import org.agrona.collections.LongArrayList;
 

@@ -1,6 +1,6 @@
 package io.gavel.gateway.alerts;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.notifier.Passes;
 import io.gavel.schema.ApiKeyRevokedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;

@@ -1,9 +1,9 @@
 package io.gavel.gateway.alerts;
 
+import io.gavel.database.Database;
+import io.gavel.database.DatabaseException;
+import io.gavel.database.Sql;
 import io.gavel.gateway.book.Trade;
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.DatabaseException;
-import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.notifier.Outbox;
 import io.gavel.notifier.Store;

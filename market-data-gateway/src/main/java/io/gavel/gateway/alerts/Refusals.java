@@ -1,6 +1,6 @@
 package io.gavel.gateway.alerts;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 
 /** Why an alert is not made, in the same words for each store. */
 final class Refusals

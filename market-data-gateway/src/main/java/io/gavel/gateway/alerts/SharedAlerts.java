@@ -1,17 +1,17 @@
 package io.gavel.gateway.alerts;
 
+import io.gavel.database.DatabaseException;
+import io.gavel.database.Schema;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.book.Market;
 import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
-import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.Projection;
-import io.gavel.gateway.projection.Schema;
-import io.gavel.gateway.republish.ApiException;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.gateway.republish.TradeListener;
+import io.gavel.http.ApiException;
 import io.gavel.monitoring.Meters;
 import io.gavel.notifier.AlertCall;
 import io.gavel.notifier.Notifier;

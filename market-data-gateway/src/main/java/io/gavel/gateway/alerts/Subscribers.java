@@ -1,7 +1,7 @@
 package io.gavel.gateway.alerts;
 
-import io.gavel.gateway.republish.ApiException;
 import io.gavel.gateway.republish.TextFrame;
+import io.gavel.http.ApiException;
 
 import java.util.HashMap;
 import java.util.List;

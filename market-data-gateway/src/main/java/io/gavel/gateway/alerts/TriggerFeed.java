@@ -1,7 +1,7 @@
 package io.gavel.gateway.alerts;
 
-import io.gavel.gateway.projection.DatabaseException;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.database.DatabaseException;
+import io.gavel.http.ApiException;
 import io.gavel.notifier.Store;
 import io.gavel.process.Threads;
 import io.gavel.threads.VitalThreads;

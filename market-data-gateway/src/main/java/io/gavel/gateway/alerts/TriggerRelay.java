@@ -1,9 +1,9 @@
 package io.gavel.gateway.alerts;
 
+import io.gavel.database.DatabaseException;
 import io.gavel.format.SyncedFiles;
-import io.gavel.gateway.projection.DatabaseException;
-import io.gavel.gateway.republish.ApiException;
-import io.gavel.gateway.republish.ShardIds;
+import io.gavel.http.ApiException;
+import io.gavel.http.ShardIds;
 import io.gavel.notifier.AlertCall;
 import io.gavel.notifier.Outbox;
 import io.gavel.process.Threads;

@@ -1,7 +1,7 @@
 package io.gavel.gateway.alerts;
 
 import io.gavel.format.Sha256;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.notifier.Passes;
 import io.gavel.text.TextFile;
 

@@ -1,8 +1,8 @@
 package io.gavel.gateway.history;
 
+import io.gavel.database.Migration;
+import io.gavel.database.Sql;
 import io.gavel.gateway.book.CorporateActions;
-import io.gavel.gateway.projection.Migration;
-import io.gavel.gateway.projection.Sql;
 import io.gavel.schema.CorporateActionBeganDecoder;
 import io.gavel.schema.CorporateActionEndedDecoder;
 import io.gavel.schema.CorporateActionType;

@@ -1,7 +1,7 @@
 package io.gavel.gateway.history;
 
+import io.gavel.database.Migration;
 import io.gavel.gateway.book.Sized;
-import io.gavel.gateway.projection.Migration;
 import java.math.BigInteger;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,6 +1,7 @@
 package io.gavel.gateway.history;
 
-import io.gavel.gateway.projection.Sql;
+import io.gavel.candle.DayEnd;
+import io.gavel.database.Sql;
 
 import java.sql.Connection;
 import java.sql.SQLException;

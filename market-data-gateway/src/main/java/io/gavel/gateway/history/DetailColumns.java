@@ -1,6 +1,6 @@
 package io.gavel.gateway.history;
 
-import io.gavel.gateway.projection.Migration;
+import io.gavel.database.Migration;
 
 import java.math.BigInteger;
 import java.sql.ResultSet;

@@ -1,14 +1,14 @@
 package io.gavel.gateway.history;
 
+import io.gavel.database.DatabaseException;
+import io.gavel.database.Schema;
+import io.gavel.database.Sql;
 import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
-import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.gateway.projection.ProjectionWriter;
 import io.gavel.gateway.projection.Retention;
-import io.gavel.gateway.projection.Schema;
-import io.gavel.gateway.projection.Sql;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

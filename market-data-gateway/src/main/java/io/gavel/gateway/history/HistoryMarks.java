@@ -1,7 +1,7 @@
 package io.gavel.gateway.history;
 
+import io.gavel.database.Sql;
 import io.gavel.gateway.feed.Checkpoint;
-import io.gavel.gateway.projection.Sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,11 +1,12 @@
 package io.gavel.gateway.history;
 
+import io.gavel.candle.CandleInterval;
+import io.gavel.database.DatabaseException;
+import io.gavel.database.Sql;
 import io.gavel.gateway.book.CorporateActions;
 import io.gavel.gateway.book.Sized;
 import io.gavel.gateway.book.Succession;
 import io.gavel.gateway.book.Trade;
-import io.gavel.gateway.projection.DatabaseException;
-import io.gavel.gateway.projection.Sql;
 import io.gavel.schema.Side;
 import io.gavel.venue.Listing;
 

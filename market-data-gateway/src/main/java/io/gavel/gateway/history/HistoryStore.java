@@ -1,10 +1,10 @@
 package io.gavel.gateway.history;
 
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.Migration;
+import io.gavel.database.Database;
+import io.gavel.database.Migration;
+import io.gavel.database.Schema;
+import io.gavel.database.Sql;
 import io.gavel.gateway.projection.Progress;
-import io.gavel.gateway.projection.Schema;
-import io.gavel.gateway.projection.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,13 +1,15 @@
 package io.gavel.gateway.history;
 
+import io.gavel.candle.CandleInterval;
+import io.gavel.candle.DayEnd;
+import io.gavel.database.DatabaseException;
+import io.gavel.database.Sql;
 import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.book.TradeChange;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventSearch;
-import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.ProjectionWriter;
 import io.gavel.gateway.projection.Retention;
-import io.gavel.gateway.projection.Sql;
 import io.gavel.schema.CorporateActionBeganDecoder;
 import io.gavel.schema.CorporateActionEndedDecoder;
 import io.gavel.schema.InstrumentAdjustedDecoder;

@@ -1,5 +1,6 @@
 package io.gavel.gateway.history;
 
+import io.gavel.candle.CandleInterval;
 import io.gavel.gateway.book.Trade;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.gavel.gateway.history;
 
+import io.gavel.candle.CandleInterval;
+import io.gavel.candle.DayEnd;
 import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.book.TradeChange;
 import io.gavel.schema.InstrumentAddedDecoder;

@@ -1,8 +1,8 @@
 package io.gavel.gateway.history;
 
+import io.gavel.database.Sql;
 import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.gateway.book.Succession;
-import io.gavel.gateway.projection.Sql;
 import io.gavel.venue.Listing;
 import java.sql.Connection;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.gavel.gateway.history;
 
-import io.gavel.gateway.projection.Migration;
-import io.gavel.gateway.projection.PostgresDatabase;
-import io.gavel.gateway.projection.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import io.gavel.database.Migration;
+import io.gavel.database.PostgresDatabase;
+import io.gavel.database.Sql;
 import org.agrona.CloseHelper;
 
 /** A PostgreSQL database. Trades and candles of a minute are in partitions of a week, which are dropped as a whole. */

@@ -1,6 +1,6 @@
 package io.gavel.gateway.history;
 
-import io.gavel.gateway.projection.Sql;
+import io.gavel.database.Sql;
 import io.gavel.schema.InstrumentAdjustedDecoder;
 
 import java.math.BigInteger;

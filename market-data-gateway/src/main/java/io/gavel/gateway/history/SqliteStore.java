@@ -1,7 +1,8 @@
 package io.gavel.gateway.history;
 
-import io.gavel.gateway.projection.Migration;
-import io.gavel.gateway.projection.SqliteDatabase;
+import io.gavel.database.Migration;
+import io.gavel.database.SqliteDatabase;
+
 import java.nio.file.Path;
 import java.sql.Connection;
 

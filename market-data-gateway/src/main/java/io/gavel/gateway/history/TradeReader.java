@@ -1,5 +1,6 @@
 package io.gavel.gateway.history;
 
+import io.gavel.candle.DayEnd;
 import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.book.TradeChange;
 import io.gavel.schema.AuctionExecutedDecoder;

@@ -2,7 +2,7 @@ package io.gavel.gateway.http;
 
 import io.gavel.gateway.alerts.AlertAccess;
 import io.gavel.gateway.alerts.KeySubscriptions;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.notifier.Passes;
 import tools.jackson.databind.JsonNode;
 

@@ -1,9 +1,11 @@
 package io.gavel.gateway.http;
 
 import io.gavel.gateway.alerts.AlertAccess;
-import io.gavel.gateway.republish.ApiException;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.gateway.republish.StreamFormat;
+import io.gavel.http.ApiException;
+import io.gavel.http.ClientLimits;
+import io.gavel.http.SilenceHandler;
 import io.gavel.notifier.NotifierApi;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

@@ -1,5 +1,7 @@
 package io.gavel.gateway.http;
 
+import io.gavel.candle.CandleInterval;
+import io.gavel.database.DatabaseException;
 import io.gavel.format.Resources;
 import io.gavel.gateway.book.AuctionHistory;
 import io.gavel.gateway.book.BookOrder;
@@ -14,15 +16,15 @@ import io.gavel.gateway.book.TradeHistory;
 import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.history.AverageWindow;
 import io.gavel.gateway.history.Candle;
-import io.gavel.gateway.history.CandleInterval;
 import io.gavel.gateway.history.History;
 import io.gavel.gateway.history.HistoryReader;
-import io.gavel.gateway.projection.DatabaseException;
-import io.gavel.gateway.republish.ApiException;
 import io.gavel.gateway.republish.ConsolidatedJson;
 import io.gavel.gateway.republish.Json;
 import io.gavel.gateway.republish.MarketJson;
 import io.gavel.gateway.republish.Republisher;
+import io.gavel.http.ApiException;
+import io.gavel.http.ClientLimits;
+import io.gavel.http.HttpSettings;
 import io.gavel.schema.Side;
 import io.gavel.venue.Listing;
 import tools.jackson.core.JsonGenerator;

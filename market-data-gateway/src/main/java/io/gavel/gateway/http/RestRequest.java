@@ -1,7 +1,7 @@
 package io.gavel.gateway.http;
 
 import io.gavel.gateway.book.OutsideMarkets;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.QueryStringDecoder;

@@ -18,7 +18,7 @@ public record Route(HttpMethod method, String path, Handler handler)
          * Answers; called on a connection's event loop, which it must not block.
          *
          * @return the JSON document to come (status 200, or 201 for a POST), or null for none (204). Completes with an
-         *     {@link io.gavel.gateway.republish.ApiException}, or throws it, where the answer is an error.
+         *     {@link io.gavel.http.ApiException}, or throws it, where the answer is an error.
          */
         CompletableFuture<String> answer(RestRequest request);
     }

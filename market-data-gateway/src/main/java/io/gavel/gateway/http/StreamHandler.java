@@ -1,7 +1,6 @@
 package io.gavel.gateway.http;
 
 import io.gavel.gateway.alerts.AlertAccess;
-import io.gavel.gateway.republish.ApiException;
 import io.gavel.gateway.republish.Json;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.gateway.republish.StreamChannel;
@@ -10,6 +9,8 @@ import io.gavel.gateway.republish.StreamFormat;
 import io.gavel.gateway.republish.StreamLoop;
 import io.gavel.gateway.republish.TextFrame;
 import io.gavel.gateway.republish.Topic;
+import io.gavel.http.ApiException;
+import io.gavel.http.SilenceHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;

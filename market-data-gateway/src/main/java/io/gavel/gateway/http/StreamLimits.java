@@ -1,6 +1,7 @@
 package io.gavel.gateway.http;
 
 import io.gavel.gateway.republish.StreamChannel;
+import io.gavel.http.HttpSettings;
 import io.gavel.monitoring.Meters;
 
 import java.util.concurrent.atomic.AtomicInteger;

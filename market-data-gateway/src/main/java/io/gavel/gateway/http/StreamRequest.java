@@ -1,8 +1,8 @@
 package io.gavel.gateway.http;
 
-import io.gavel.gateway.republish.ApiException;
 import io.gavel.gateway.republish.StreamChannel;
 import io.gavel.gateway.republish.StreamInterval;
+import io.gavel.http.ApiException;
 import tools.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.gavel.gateway.itch;
 
 import io.gavel.format.UnknownFormatException;
-import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.http.RestRequest;
 import io.gavel.gateway.http.Route;
-import io.gavel.gateway.republish.ApiException;
 import io.gavel.gateway.republish.Json;
+import io.gavel.http.ApiException;
 import io.gavel.monitoring.Meters;
 import io.gavel.process.AgentThread;
+import io.gavel.settings.GatewayConfigurationException;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.netty.util.concurrent.DefaultThreadFactory;

@@ -1,12 +1,12 @@
 package io.gavel.gateway.itch;
 
 import io.gavel.events.LostEvents;
-import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.gateway.republish.Json;
+import io.gavel.settings.GatewayConfigurationException;
 import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;

@@ -1,8 +1,8 @@
 package io.gavel.gateway.itch;
 
-import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.itch.SoupBinTcp;
+import io.gavel.settings.GatewayConfigurationException;
 import io.gavel.settings.Settings;
 import io.netty.handler.ipfilter.IpFilterRuleType;
 import io.netty.handler.ipfilter.IpSubnetFilterRule;

@@ -1,7 +1,7 @@
 package io.gavel.gateway.itch;
 
-import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.itch.MoldUdp64;
+import io.gavel.settings.GatewayConfigurationException;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 

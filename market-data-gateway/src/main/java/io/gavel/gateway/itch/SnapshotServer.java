@@ -1,9 +1,9 @@
 package io.gavel.gateway.itch;
 
-import io.gavel.gateway.http.ClientLimits;
-import io.gavel.gateway.http.EventLoops;
-import io.gavel.gateway.http.HttpSettings;
 import io.gavel.gateway.itch.ItchCounters.Outcome;
+import io.gavel.http.ClientLimits;
+import io.gavel.http.EventLoops;
+import io.gavel.http.HttpSettings;
 import io.gavel.itch.ItchEncoder;
 import io.gavel.itch.ItchType;
 import io.gavel.itch.SoupBinTcp;

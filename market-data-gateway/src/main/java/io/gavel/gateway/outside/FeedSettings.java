@@ -1,6 +1,6 @@
 package io.gavel.gateway.outside;
 
-import io.gavel.gateway.GatewayConfigurationException;
+import io.gavel.settings.GatewayConfigurationException;
 import io.gavel.settings.Settings;
 
 import java.net.URI;

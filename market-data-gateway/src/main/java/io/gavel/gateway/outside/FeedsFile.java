@@ -1,7 +1,7 @@
 package io.gavel.gateway.outside;
 
-import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.book.OutsideMarkets;
+import io.gavel.settings.GatewayConfigurationException;
 import io.gavel.settings.Settings;
 import io.gavel.text.TextFile;
 

@@ -20,6 +20,7 @@ import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.gateway.history.History;
 import io.gavel.gateway.history.LiveCandles;
 import io.gavel.gateway.history.OutsideHistory;
+import io.gavel.http.ApiException;
 import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.MarketDataType;
 import io.gavel.venue.Sleeper;

@@ -1,7 +1,7 @@
 package io.gavel.gateway.republish;
 
+import io.gavel.candle.CandleInterval;
 import io.gavel.gateway.history.AverageWindow;
-import io.gavel.gateway.history.CandleInterval;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 

@@ -2,7 +2,7 @@ package io.gavel.gateway.alerts;
 
 import io.gavel.gateway.GatewayRig;
 import io.gavel.gateway.alerts.Condition.Kind;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,7 +1,7 @@
 package io.gavel.gateway.alerts;
 
 import com.sun.net.httpserver.HttpServer;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -3,13 +3,14 @@ package io.gavel.gateway.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.candle.CandleInterval;
+import io.gavel.database.Sql;
 import io.gavel.gateway.FrozenStores;
 import io.gavel.gateway.book.CorporateActions;
 import io.gavel.gateway.book.Markets;
 import io.gavel.gateway.book.OutsideListings;
 import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.gateway.book.Trade;
-import io.gavel.gateway.projection.Sql;
 import io.gavel.released.FrozenArchive;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.candle.CandleInterval;
+import io.gavel.candle.DayEnd;
 import io.gavel.gateway.EventEncoder;
 import io.gavel.gateway.book.CorporateActions.Range;
 import io.gavel.gateway.book.Trade;

@@ -3,14 +3,15 @@ package io.gavel.gateway.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gavel.candle.CandleInterval;
+import io.gavel.database.Migration;
+import io.gavel.database.Sql;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.EventEncoder;
 import io.gavel.gateway.FrozenStores;
 import io.gavel.gateway.ReplayedBatches;
-import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.gateway.projection.Retention;
-import io.gavel.gateway.projection.Sql;
 import io.gavel.schema.Side;
 import java.io.IOException;
 import java.sql.Connection;

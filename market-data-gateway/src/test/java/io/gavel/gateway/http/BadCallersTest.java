@@ -2,7 +2,7 @@ package io.gavel.gateway.http;
 
 import io.gavel.gateway.ServedMarkets;
 import io.gavel.gateway.feed.FeedState;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.mutation.MutationCheck;
 import io.gavel.mutation.RawCaller;
 import io.gavel.schema.Side;

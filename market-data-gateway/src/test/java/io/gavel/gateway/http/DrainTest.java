@@ -3,6 +3,7 @@ package io.gavel.gateway.http;
 import io.gavel.gateway.alerts.AlertAccess;
 import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.republish.Republisher;
+import io.gavel.http.HttpSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

@@ -8,6 +8,7 @@ import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.gateway.republish.StreamChannel;
 import io.gavel.gateway.republish.StreamFormat;
+import io.gavel.http.HttpSettings;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.PhaseReason;
 import io.gavel.schema.Side;

@@ -4,6 +4,7 @@ import io.gavel.gateway.EventEncoder;
 import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.gateway.republish.StreamFormat;
+import io.gavel.http.HttpSettings;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.Side;
 import io.gavel.venue.EventStream;

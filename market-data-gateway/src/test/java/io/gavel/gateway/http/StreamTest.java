@@ -11,6 +11,7 @@ import io.gavel.gateway.GatewayRig;
 import io.gavel.gateway.ServedMarkets;
 import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.feed.FeedState;
+import io.gavel.http.HttpSettings;
 import io.gavel.schema.Side;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

@@ -2,7 +2,6 @@ package io.gavel.gateway.itch;
 
 import io.gavel.events.LostEvents;
 import io.gavel.gateway.EventEncoder;
-import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.itch.ItchCounters.Outcome;
@@ -11,6 +10,7 @@ import io.gavel.itch.SoupBinTcp;
 import io.gavel.mutation.MutationCheck;
 import io.gavel.mutation.RawCaller;
 import io.gavel.schema.Side;
+import io.gavel.settings.GatewayConfigurationException;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;

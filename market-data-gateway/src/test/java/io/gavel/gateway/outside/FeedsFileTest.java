@@ -1,8 +1,8 @@
 package io.gavel.gateway.outside;
 
-import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.GatewayRig;
 import io.gavel.gateway.republish.Republisher;
+import io.gavel.settings.GatewayConfigurationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

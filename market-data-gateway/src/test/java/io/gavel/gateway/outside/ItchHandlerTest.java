@@ -1,6 +1,5 @@
 package io.gavel.gateway.outside;
 
-import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.book.BookLevel;
 import io.gavel.gateway.book.Markets;
 import io.gavel.gateway.book.OutsideListings;
@@ -12,6 +11,7 @@ import io.gavel.itch.ItchType;
 import io.gavel.itch.receiver.ScriptedFeed;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradingPhase;
+import io.gavel.settings.GatewayConfigurationException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.gavel.ops.backup;
 
 import io.gavel.cluster.backup.BackupStatus;
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.ops.watch.VenueStatus;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;

@@ -7,7 +7,7 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.ops.watch.Consumers;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.venue.Members;

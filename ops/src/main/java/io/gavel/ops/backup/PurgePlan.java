@@ -1,6 +1,6 @@
 package io.gavel.ops.backup;
 
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import tools.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.TreeSet;

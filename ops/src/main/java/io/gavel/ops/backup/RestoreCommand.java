@@ -17,7 +17,7 @@ import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.ops.venue.VenueFolder;
 import io.gavel.ops.venue.VenueHosts;
 import io.gavel.venue.Epochs;

@@ -1,7 +1,7 @@
 package io.gavel.ops.backup;
 
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

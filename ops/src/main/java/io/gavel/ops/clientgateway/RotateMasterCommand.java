@@ -10,7 +10,7 @@ import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.cli.WaitingChanges;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.schema.KeyKind;
 import io.gavel.schema.RejectReason;
 import io.gavel.trading.keys.MasterKey;

@@ -4,7 +4,7 @@ import io.gavel.ops.cli.Colour;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueCommand;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.venue.Members;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -6,8 +6,8 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.ops.venue.HostPlan;
-import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.watch.Sample;
 import io.gavel.ops.watch.VenueWatch;
 

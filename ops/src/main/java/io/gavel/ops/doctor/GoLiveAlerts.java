@@ -1,8 +1,8 @@
 package io.gavel.ops.doctor;
 
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.ops.venue.HostPlan;
-import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.watch.Sample;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;

@@ -2,9 +2,9 @@ package io.gavel.ops.doctor;
 
 import io.gavel.client.transport.Gateways;
 import io.gavel.ops.cli.Errors;
+import io.gavel.ops.remote.HttpAnswer;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.ops.venue.HostPlan;
-import io.gavel.ops.venue.HttpAnswer;
-import io.gavel.ops.venue.VenueFile;
 
 import javax.net.ssl.SSLContext;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.gavel.cluster.config.Membership;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeProfile;
 import io.gavel.cluster.config.NodeSetting;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.venue.Members;
 
 import java.io.IOException;

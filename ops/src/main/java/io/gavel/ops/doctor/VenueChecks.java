@@ -1,7 +1,7 @@
 package io.gavel.ops.doctor;
 
 import io.gavel.ops.capacity.NodeCapacity;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.ops.watch.Consumers;
 import io.gavel.ops.watch.OldCallers;
 import io.gavel.ops.watch.VenueStatus;

@@ -3,7 +3,7 @@ package io.gavel.ops.explain;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.cli.VenueCommand;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.venue.Members;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;

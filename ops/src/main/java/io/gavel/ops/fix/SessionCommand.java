@@ -12,7 +12,7 @@ import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.demo.DemoAccess;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.schema.Role;
 import io.gavel.text.PemFile;
 import io.gavel.trading.fix.FixVersion;

@@ -4,7 +4,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.PaymentLists;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.ops.report.ReportsPlace;
+import io.gavel.ops.ledger.ReportsPlace;
 import io.gavel.reporter.Reports;
 import io.gavel.reporter.serve.LedgerPayments;
 import picocli.CommandLine.Option;

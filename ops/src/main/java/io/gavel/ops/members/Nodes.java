@@ -5,8 +5,8 @@ import io.gavel.cluster.config.NodeOrder;
 import io.gavel.cluster.config.Seat;
 import io.gavel.cluster.logon.NodeKeys;
 import io.gavel.ops.cli.CommandFailure;
-import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.venue.Members;
 

@@ -8,6 +8,8 @@ import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Spelling;
 import io.gavel.ops.cli.VenueCommand;
+import io.gavel.ops.ledger.EngineBalances;
+import io.gavel.ops.ledger.ShardReportsOption;
 import io.gavel.reporter.Kind;
 import io.gavel.reporter.Reports;
 import io.gavel.reporter.report.Custody;

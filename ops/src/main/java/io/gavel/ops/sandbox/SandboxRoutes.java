@@ -2,7 +2,7 @@ package io.gavel.ops.sandbox;
 
 import io.gavel.client.AdminReport;
 import io.gavel.client.DayDesk;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.sandbox.Access;
 import io.gavel.sandbox.Market;
@@ -32,7 +32,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-import static io.gavel.gateway.republish.ApiException.check;
+import static io.gavel.http.ApiException.check;
 
 /** The routes that steer a sandbox. They ask for no key: the port is on loopback, and no web page may call them. */
 record SandboxRoutes(SandboxServer server, Requests requests, Executor steering) implements Dialect

@@ -7,8 +7,8 @@ import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Spelling;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.ops.trading.SettleCommand;
-import io.gavel.ops.venue.VenueFile;
 import io.gavel.venue.Asset;
 import picocli.CommandLine.Command;
 

@@ -9,6 +9,7 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
+import io.gavel.ops.recorded.LogEntries;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.node.ObjectNode;
 import java.io.IOException;

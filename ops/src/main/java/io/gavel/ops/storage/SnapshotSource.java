@@ -5,6 +5,7 @@ import io.gavel.cluster.storage.NodeStorage;
 import io.gavel.cluster.storage.RecordingLogFile;
 import io.gavel.cluster.storage.SnapshotReader;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.recorded.SnapshotRows;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -9,7 +9,7 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.venue.Members;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -7,6 +7,8 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
+import io.gavel.ops.orders.OrderLife;
+import io.gavel.ops.orders.OrderSearch;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
 import picocli.CommandLine.Command;

@@ -3,7 +3,7 @@ package io.gavel.ops.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 import java.util.List;

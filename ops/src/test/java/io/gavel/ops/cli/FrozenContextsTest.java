@@ -3,7 +3,7 @@ package io.gavel.ops.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gavel.gateway.FrozenStores;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.released.FrozenArchive;
 import java.io.IOException;
 import java.net.URI;

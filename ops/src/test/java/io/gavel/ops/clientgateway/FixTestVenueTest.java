@@ -2,8 +2,8 @@ package io.gavel.ops.clientgateway;
 
 import io.gavel.client.GavelClient;
 import io.gavel.ops.JvmVenue;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.ops.venue.FreePorts;
-import io.gavel.ops.venue.NodeStatus;
 import io.gavel.schema.Role;
 import io.gavel.trading.fix.FixClient;
 import io.gavel.trading.fix.SessionDefinition;

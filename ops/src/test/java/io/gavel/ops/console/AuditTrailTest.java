@@ -1,14 +1,14 @@
 package io.gavel.ops.console;
 
 import io.gavel.client.AdminReport;
+import io.gavel.database.Sql;
+import io.gavel.database.SqliteDatabase;
 import io.gavel.gateway.EventEncoder;
 import io.gavel.gateway.EventNode;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.projection.Retention;
-import io.gavel.gateway.projection.Sql;
-import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.ops.cli.CommandFailure;
-import io.gavel.ops.storage.RecordedEvents;
+import io.gavel.ops.recorded.RecordedEvents;
 import io.gavel.schema.AdjustBalanceEncoder;
 import io.gavel.schema.AdminReportEncoder;
 import io.gavel.schema.MessageHeaderEncoder;

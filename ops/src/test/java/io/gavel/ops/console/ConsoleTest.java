@@ -2,7 +2,7 @@ package io.gavel.ops.console;
 
 import io.gavel.client.GavelClient;
 import io.gavel.mutation.MutationCheck;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.sandbox.Sandbox;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;

@@ -5,7 +5,7 @@ import io.gavel.client.NewOrder;
 import io.gavel.cluster.TestCluster;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.reporter.Reporter;
 import io.gavel.reporter.Reports;
 import io.gavel.schema.Role;

@@ -7,7 +7,7 @@ import io.gavel.client.transport.InProcessVenue;
 import io.gavel.client.transport.Transport;
 import io.gavel.cluster.TestCluster;
 import io.gavel.ops.Run;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.sandbox.Sandbox;
 import io.gavel.sandbox.ShardedVenue;
 import io.gavel.schema.KeyKind;

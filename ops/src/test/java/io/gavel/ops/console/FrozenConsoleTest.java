@@ -8,7 +8,7 @@ import io.gavel.gateway.FrozenStores;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.ops.lost.Restriction;
 import io.gavel.ops.lost.RestrictionTable;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.released.FrozenArchive;
 import io.gavel.schema.Role;
 import java.io.IOException;

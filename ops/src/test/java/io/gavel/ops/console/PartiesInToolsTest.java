@@ -3,7 +3,7 @@ package io.gavel.ops.console;
 import io.gavel.client.GavelClient;
 import io.gavel.cluster.TestCluster;
 import io.gavel.ops.Run;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.sandbox.Market;
 import io.gavel.sandbox.Sandbox;
 import io.gavel.sandbox.ShardedVenue;

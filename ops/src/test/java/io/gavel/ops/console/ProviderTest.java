@@ -1,7 +1,7 @@
 package io.gavel.ops.console;
 
 import com.nimbusds.oauth2.sdk.id.State;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.Run;
 import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.CommandFailure;

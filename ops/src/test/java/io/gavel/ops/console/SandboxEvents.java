@@ -2,8 +2,8 @@ package io.gavel.ops.console;
 
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.projection.Projection;
-import io.gavel.ops.storage.PastEvents;
-import io.gavel.ops.storage.RecordedEvents;
+import io.gavel.ops.recorded.PastEvents;
+import io.gavel.ops.recorded.RecordedEvents;
 import io.gavel.sandbox.Sandbox;
 import io.gavel.venue.EventStream;
 

@@ -5,7 +5,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
 import io.gavel.cluster.TestCluster;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.sandbox.Sandbox;
 import io.gavel.sandbox.ShardedVenue;
 import io.gavel.schema.Role;

@@ -4,7 +4,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.cluster.TestCluster;
 import io.gavel.ops.JvmVenue;
 import io.gavel.ops.Run;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

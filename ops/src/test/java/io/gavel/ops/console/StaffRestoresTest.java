@@ -5,7 +5,7 @@ import io.gavel.factor.FactorSettings;
 import io.gavel.format.Directories;
 import io.gavel.gateway.page.Oathtool;
 import io.gavel.ops.backup.RestoredVenue;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -4,7 +4,7 @@ import io.gavel.cluster.config.NodeSetting;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.Run;
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.process.Subprocess;
 import io.gavel.suite.Prerequisites;
 import io.gavel.text.TextFile;

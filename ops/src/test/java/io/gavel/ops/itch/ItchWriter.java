@@ -1,5 +1,6 @@
 package io.gavel.ops.itch;
 
+import io.gavel.ops.replay.ItchMessageType;
 import io.gavel.schema.Side;
 
 import java.io.ByteArrayOutputStream;

@@ -8,7 +8,7 @@ import io.gavel.client.NewOrder;
 import io.gavel.gateway.Gateway;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.gateway.page.BrowserFixture;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.sandbox.Sandbox;
 import io.gavel.sandbox.Trader;
 import io.gavel.schema.Side;

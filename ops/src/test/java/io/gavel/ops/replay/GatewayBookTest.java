@@ -2,7 +2,7 @@ package io.gavel.ops.replay;
 
 import com.sun.net.httpserver.HttpServer;
 import io.gavel.ops.cli.CommandFailure;
-import io.gavel.ops.venue.GatewayStatus;
+import io.gavel.ops.remote.GatewayStatus;
 import io.gavel.schema.Side;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

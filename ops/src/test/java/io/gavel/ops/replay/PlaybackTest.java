@@ -5,8 +5,6 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.NewOrder;
 import io.gavel.client.OpenOrder;
 import io.gavel.ops.cli.CommandFailure;
-import io.gavel.ops.itch.ItchMessage;
-import io.gavel.ops.itch.ItchReader;
 import io.gavel.ops.itch.ItchWriter;
 import io.gavel.ops.venue.Shares;
 import io.gavel.reference.FlowCommand;

@@ -1,7 +1,5 @@
 package io.gavel.ops.replay;
 
-import io.gavel.ops.itch.ItchFormatException;
-import io.gavel.ops.itch.ItchMessageType;
 import io.gavel.ops.itch.ItchWriter;
 import io.gavel.ops.replay.RecordedMorning.StockChoice;
 import io.gavel.schema.Side;

@@ -3,7 +3,6 @@ package io.gavel.ops.replay;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.NewOrder;
-import io.gavel.ops.itch.ItchMessageType;
 import io.gavel.ops.itch.ItchWriter;
 import io.gavel.sandbox.Sandbox;
 import io.gavel.schema.ExecType;

@@ -1,6 +1,5 @@
 package io.gavel.ops.replay;
 
-import io.gavel.ops.itch.ItchMessageType;
 import io.gavel.ops.itch.ItchWriter;
 import io.gavel.schema.Side;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.gavel.ops.shard;
 import com.sun.net.httpserver.HttpServer;
 import io.gavel.ops.Run;
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.venue.Members;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

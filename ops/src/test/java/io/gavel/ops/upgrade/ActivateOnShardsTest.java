@@ -3,7 +3,7 @@ package io.gavel.ops.upgrade;
 import io.gavel.cluster.TestCluster;
 import io.gavel.engine.Behaviour;
 import io.gavel.ops.Run;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,10 +1,10 @@
 package io.gavel.ops.venue;
 
 import io.gavel.client.transport.Gateways;
-import io.gavel.gateway.Authority;
-import io.gavel.gateway.Certificates;
-import io.gavel.gateway.CertifiedKey;
 import io.gavel.ops.Run;
+import io.gavel.tls.Authority;
+import io.gavel.tls.Certificates;
+import io.gavel.tls.CertifiedKey;
 import io.gavel.trading.http.WebServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package io.gavel.ops.venue;
 
+import io.gavel.database.Sql;
+import io.gavel.database.SqliteDatabase;
 import io.gavel.format.DiskPace;
-import io.gavel.gateway.projection.Sql;
-import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.ops.Run;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.seal.SealKeys;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.Run;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.released.FrozenArchive;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import io.gavel.gateway.GatewayContext;
 import io.gavel.notifier.NotifierSettings;
 import io.gavel.ops.Run;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.trading.groups.Group;
 import io.gavel.trading.groups.GroupsFile;
 import io.gavel.trading.groups.ParticipantSet;

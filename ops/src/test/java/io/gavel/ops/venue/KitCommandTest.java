@@ -2,6 +2,7 @@ package io.gavel.ops.venue;
 
 import io.gavel.ops.JvmVenue;
 import io.gavel.ops.Run;
+import io.gavel.ops.remote.VenueFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

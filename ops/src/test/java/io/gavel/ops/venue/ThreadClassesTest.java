@@ -3,6 +3,7 @@ package io.gavel.ops.venue;
 import io.gavel.cluster.config.Durability;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.Run;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.priority.Priorities;
 import io.gavel.process.Jvm;
 import io.gavel.process.Linux;

@@ -3,6 +3,7 @@ package io.gavel.ops.venue;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.Run;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.text.TextFile;
 import io.gavel.venue.Members;
 import org.junit.jupiter.api.Tag;

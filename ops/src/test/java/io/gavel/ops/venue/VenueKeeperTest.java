@@ -3,6 +3,8 @@ package io.gavel.ops.venue;
 import io.gavel.cluster.storage.LostHistoryMark;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.ops.Run;
+import io.gavel.ops.remote.CommandSupervisor;
+import io.gavel.ops.remote.Supervisor;
 import io.gavel.venue.Members;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -2,10 +2,9 @@ package io.gavel.ops.watch;
 
 import com.sun.net.httpserver.HttpServer;
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.upgrade.Restarts;
+import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.ops.venue.FreePorts;
-import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.watch.Verdict.Level;
 import io.gavel.venue.Members;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,8 @@
 package io.gavel.reporter.ledger;
 
+import io.gavel.database.Migration;
+import io.gavel.database.Statements;
 import io.gavel.events.TypedEvents;
-import io.gavel.gateway.projection.Migration;
 import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.CancelOrdersDecoder;
 import io.gavel.schema.CommandReportDecoder;
@@ -11,7 +12,6 @@ import io.gavel.schema.MassCancelRequestDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SnapshotOrderPartiesDecoder;
 import io.gavel.schema.SnapshotOrdersDecoder;
-import io.gavel.trading.records.Statements;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntHashSet;
 

@@ -1,9 +1,9 @@
 package io.gavel.reporter.ledger;
 
+import io.gavel.database.Statements;
 import io.gavel.events.TypedEvents;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.schema.MessageHeaderDecoder;
-import io.gavel.trading.records.Statements;
 import io.gavel.venue.PackedEvents;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;

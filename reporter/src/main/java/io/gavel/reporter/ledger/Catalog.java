@@ -1,5 +1,6 @@
 package io.gavel.reporter.ledger;
 
+import io.gavel.database.Statements;
 import io.gavel.events.TypedEvents;
 import io.gavel.schema.AssetAddedDecoder;
 import io.gavel.schema.AssetRenamedDecoder;
@@ -16,7 +17,6 @@ import io.gavel.schema.SnapshotParticipantDecoder;
 import io.gavel.schema.SnapshotParticipantTermsDecoder;
 import io.gavel.schema.SnapshotShardDecoder;
 import io.gavel.schema.SnapshotShardsDecoder;
-import io.gavel.trading.records.Statements;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import org.agrona.DirectBuffer;

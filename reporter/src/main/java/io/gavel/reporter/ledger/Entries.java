@@ -1,8 +1,8 @@
 package io.gavel.reporter.ledger;
 
-import io.gavel.gateway.projection.Migration;
+import io.gavel.database.Migration;
+import io.gavel.database.Statements;
 import io.gavel.schema.Liquidity;
-import io.gavel.trading.records.Statements;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package io.gavel.reporter.ledger;
 
-import io.gavel.trading.records.Statements;
+import io.gavel.database.Statements;
 
 import java.util.Map;
 import java.util.stream.Collectors;

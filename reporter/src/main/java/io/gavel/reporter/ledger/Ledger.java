@@ -1,11 +1,11 @@
 package io.gavel.reporter.ledger;
 
+import io.gavel.database.Database;
+import io.gavel.database.Schema;
 import io.gavel.events.EventSource;
-import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.gateway.projection.ProjectionWriter;
 import io.gavel.gateway.projection.Retention;
-import io.gavel.gateway.projection.Schema;
 
 import java.sql.Connection;
 import java.sql.SQLException;

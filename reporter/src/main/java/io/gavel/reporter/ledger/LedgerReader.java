@@ -2,12 +2,12 @@ package io.gavel.reporter.ledger;
 
 import io.gavel.client.PaymentArchive;
 import io.gavel.client.PaymentPage;
+import io.gavel.database.Database;
+import io.gavel.database.DatabaseException;
+import io.gavel.database.Sql;
+import io.gavel.database.Statements;
 import io.gavel.events.TypedEvents;
 import io.gavel.gateway.feed.Checkpoint;
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.DatabaseException;
-import io.gavel.gateway.projection.Sql;
-import io.gavel.trading.records.Statements;
 import org.agrona.CloseHelper;
 
 import java.sql.Connection;

@@ -1,12 +1,13 @@
 package io.gavel.reporter.ledger;
 
+import io.gavel.database.Sql;
+import io.gavel.database.Statements;
 import io.gavel.events.TypedEvents;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventSearch;
 import io.gavel.gateway.feed.PackedRecords;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.gateway.projection.ProjectionWriter;
-import io.gavel.gateway.projection.Sql;
 import io.gavel.reporter.ledger.Entry.Amount;
 import io.gavel.reporter.ledger.Entry.Kind;
 import io.gavel.reporter.ledger.Entry.Party;
@@ -27,7 +28,6 @@ import io.gavel.schema.SnapshotAccountsDecoder;
 import io.gavel.schema.SnapshotOrderPartiesDecoder;
 import io.gavel.schema.SnapshotOrdersDecoder;
 import io.gavel.schema.SnapshotVenueDecoder;
-import io.gavel.trading.records.Statements;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;

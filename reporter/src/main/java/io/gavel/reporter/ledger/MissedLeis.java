@@ -1,7 +1,7 @@
 package io.gavel.reporter.ledger;
 
+import io.gavel.database.Statements;
 import io.gavel.events.TypedEvents;
-import io.gavel.trading.records.Statements;
 import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.EpochBeganDecoder;
 import io.gavel.schema.ExecutionReportDecoder;

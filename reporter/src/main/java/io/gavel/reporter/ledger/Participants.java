@@ -1,12 +1,12 @@
 package io.gavel.reporter.ledger;
 
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.Migration;
+import io.gavel.database.Database;
+import io.gavel.database.Migration;
+import io.gavel.database.Statements;
 import io.gavel.reporter.ledger.Catalog.Participant;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.ParticipantAddedDecoder;
 import io.gavel.schema.SnapshotParticipantDecoder;
-import io.gavel.trading.records.Statements;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;

@@ -3,9 +3,9 @@ package io.gavel.reporter.ledger;
 import io.gavel.client.Payment;
 import io.gavel.client.PaymentArchive;
 import io.gavel.client.PaymentPage;
-import io.gavel.gateway.projection.Migration;
+import io.gavel.database.Migration;
+import io.gavel.database.Statements;
 import io.gavel.schema.PaymentChangedDecoder;
-import io.gavel.trading.records.Statements;
 import io.gavel.venue.Asset;
 import io.gavel.venue.HistoryCursor;
 

@@ -1,9 +1,9 @@
 package io.gavel.reporter.ledger;
 
+import io.gavel.database.Statements;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.PaymentChangedDecoder;
 import io.gavel.schema.PaymentStatus;
-import io.gavel.trading.records.Statements;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.sql.ResultSet;

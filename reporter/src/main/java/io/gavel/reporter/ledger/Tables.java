@@ -1,9 +1,9 @@
 package io.gavel.reporter.ledger;
 
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.Migration;
+import io.gavel.database.Database;
+import io.gavel.database.Migration;
+import io.gavel.database.Schema;
 import io.gavel.gateway.projection.Progress;
-import io.gavel.gateway.projection.Schema;
 
 import java.util.List;
 

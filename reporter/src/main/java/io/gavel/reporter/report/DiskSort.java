@@ -1,9 +1,9 @@
 package io.gavel.reporter.report;
 
-import io.gavel.gateway.projection.DatabaseException;
-import io.gavel.gateway.projection.Sql;
-import io.gavel.gateway.projection.SqliteDatabase;
-import io.gavel.trading.records.Statements;
+import io.gavel.database.DatabaseException;
+import io.gavel.database.Sql;
+import io.gavel.database.SqliteDatabase;
+import io.gavel.database.Statements;
 import org.agrona.CloseHelper;
 
 import java.io.File;

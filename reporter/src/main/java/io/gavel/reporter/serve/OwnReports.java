@@ -1,15 +1,15 @@
 package io.gavel.reporter.serve;
 
+import io.gavel.database.DatabaseException;
 import io.gavel.gateway.feed.Checkpoint;
-import io.gavel.gateway.projection.DatabaseException;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
+import io.gavel.http.Download;
+import io.gavel.http.TraderReports;
 import io.gavel.reporter.Kind;
 import io.gavel.reporter.Reports;
 import io.gavel.reporter.ledger.LedgerView;
 import io.gavel.reporter.report.Query;
 import io.gavel.reporter.report.ReportException;
-import io.gavel.trading.http.Download;
-import io.gavel.trading.v1.TraderReports;
 import io.gavel.venue.Epochs;
 
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package io.gavel.reporter.serve;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
+import io.gavel.http.Download;
 import io.gavel.reporter.Reports;
 import io.gavel.reporter.report.Format;
 import io.gavel.reporter.report.Rows;
 import io.gavel.reporter.report.Sheet;
-import io.gavel.trading.http.Download;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

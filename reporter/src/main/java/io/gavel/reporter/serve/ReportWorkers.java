@@ -1,6 +1,6 @@
 package io.gavel.reporter.serve;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.process.Threads;
 import io.gavel.reporter.report.ReportException;
 

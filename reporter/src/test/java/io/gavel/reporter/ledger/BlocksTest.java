@@ -1,12 +1,12 @@
 package io.gavel.reporter.ledger;
 
+import io.gavel.database.Database;
+import io.gavel.database.SqliteDatabase;
+import io.gavel.database.Statements;
 import io.gavel.events.TypedEvents;
-import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.OrderDeletedDecoder;
 import io.gavel.schema.OrderDeletedEncoder;
-import io.gavel.trading.records.Statements;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,10 @@
 package io.gavel.reporter.serve;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
+import io.gavel.http.Download;
 import io.gavel.reporter.Reports;
 import io.gavel.reporter.report.Rows;
 import io.gavel.reporter.report.Sheet;
-import io.gavel.trading.http.Download;
 import io.gavel.venue.Epochs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

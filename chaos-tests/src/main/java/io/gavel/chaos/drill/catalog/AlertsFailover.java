@@ -9,7 +9,7 @@ import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.load.Clients;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.gateway.projection.PostgresServer;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.process.Subprocess;
 import org.agrona.CloseHelper;

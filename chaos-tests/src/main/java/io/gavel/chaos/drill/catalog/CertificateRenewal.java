@@ -8,12 +8,12 @@ import io.gavel.chaos.load.GatewayTrader;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.client.transport.Gateways;
 import io.gavel.format.UncheckedIo;
-import io.gavel.gateway.Authority;
-import io.gavel.gateway.CertifiedKey;
+import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.LocalClientGateway;
-import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
+import io.gavel.tls.Authority;
+import io.gavel.tls.CertifiedKey;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

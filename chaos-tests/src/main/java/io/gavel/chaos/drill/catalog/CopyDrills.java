@@ -1,7 +1,7 @@
 package io.gavel.chaos.drill.catalog;
 
 import io.gavel.chaos.drill.DrillStage;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import tools.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import io.gavel.chaos.fault.election.ElectionTraps;
 import io.gavel.chaos.load.Clients;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.cluster.config.NodeSetting;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.process.Jvm;
 import java.io.IOException;

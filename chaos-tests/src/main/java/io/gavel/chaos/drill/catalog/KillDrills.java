@@ -3,9 +3,9 @@ package io.gavel.chaos.drill.catalog;
 import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.load.BrokerProcess;
 import io.gavel.chaos.load.GatewayTrader;
-import io.gavel.ops.venue.GatewayStatus;
+import io.gavel.ops.remote.GatewayStatus;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.ops.venue.LocalClientGateway;
-import io.gavel.ops.venue.NodeStatus;
 import org.agrona.IoUtil;
 import tools.jackson.databind.JsonNode;
 

@@ -3,7 +3,7 @@ package io.gavel.chaos.drill.catalog;
 import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.fault.SlowDisk;
 import io.gavel.chaos.fault.SmallDisk;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import io.gavel.chaos.upgrade.Build;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedDriver;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.venue.DriverDirectory;
 import java.time.Duration;

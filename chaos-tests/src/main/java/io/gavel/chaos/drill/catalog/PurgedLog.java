@@ -7,7 +7,7 @@ import io.gavel.client.TradingHours;
 import io.gavel.format.Directories;
 import io.gavel.format.UncheckedIo;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import io.gavel.venue.Members;
 import tools.jackson.databind.JsonNode;
 import java.nio.file.Path;

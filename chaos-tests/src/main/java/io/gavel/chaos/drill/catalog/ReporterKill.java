@@ -4,8 +4,8 @@ import io.gavel.chaos.check.Violations;
 import io.gavel.chaos.drill.Drill;
 import io.gavel.chaos.drill.DrillStage;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.LocalReporter;
-import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.reporter.Reporter;
 

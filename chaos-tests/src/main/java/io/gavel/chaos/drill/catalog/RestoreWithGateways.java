@@ -10,9 +10,9 @@ import io.gavel.cluster.backup.Backup;
 import io.gavel.cluster.backup.BackupContext;
 import io.gavel.cluster.backup.Restore;
 import io.gavel.cluster.storage.ReadingProgress;
+import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.LocalVenue;
-import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
 
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import io.gavel.chaos.retail.RetailIssuer;
 import io.gavel.chaos.retail.RetailProcess;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;

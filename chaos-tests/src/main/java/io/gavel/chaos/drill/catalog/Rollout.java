@@ -5,12 +5,12 @@ import io.gavel.chaos.load.BrokerProcess;
 import io.gavel.chaos.load.GatewayTrader;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.chaos.upgrade.LoadedClasses;
-import io.gavel.ops.venue.GatewayStatus;
+import io.gavel.ops.remote.GatewayStatus;
+import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.LocalCourier;
 import io.gavel.ops.venue.LocalVenue;
-import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.watch.VenueStatus;
 

@@ -7,12 +7,12 @@ import io.gavel.chaos.load.RestoredClients;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.client.GavelClient;
 import io.gavel.client.ShardDesk;
-import io.gavel.ops.venue.NodeStatus;
 import io.gavel.cluster.backup.Restore;
 import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.ops.venue.LocalVenue;
-import io.gavel.ops.venue.VenueFile;
 import io.gavel.schema.RejectReason;
 import tools.jackson.databind.JsonNode;
 

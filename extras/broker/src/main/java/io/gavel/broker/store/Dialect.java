@@ -1,6 +1,6 @@
 package io.gavel.broker.store;
 
-import io.gavel.gateway.projection.PostgresConnections;
+import io.gavel.database.PostgresConnections;
 import io.gavel.names.JvmNames;
 
 import java.io.IOException;

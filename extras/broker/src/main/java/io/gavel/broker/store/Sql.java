@@ -1,6 +1,6 @@
 package io.gavel.broker.store;
 
-import io.gavel.trading.records.Statements;
+import io.gavel.database.Statements;
 
 import java.sql.Connection;
 import java.sql.ResultSet;

@@ -3,7 +3,7 @@ package io.gavel.broker.web;
 import io.gavel.broker.Broker;
 import io.gavel.broker.Notification;
 import io.gavel.broker.RefusedException;
-import io.gavel.gateway.projection.DatabaseException;
+import io.gavel.database.DatabaseException;
 import io.gavel.notifier.Notice;
 import io.gavel.notifier.Outbox;
 import io.gavel.notifier.Topic;

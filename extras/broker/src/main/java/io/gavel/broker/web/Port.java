@@ -1,8 +1,8 @@
 package io.gavel.broker.web;
 
-import io.gavel.gateway.http.ClientLimits;
-import io.gavel.gateway.http.HttpSettings;
-import io.gavel.gateway.http.LimitedConnector;
+import io.gavel.http.ClientLimits;
+import io.gavel.http.HttpSettings;
+import io.gavel.http.LimitedConnector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Server;

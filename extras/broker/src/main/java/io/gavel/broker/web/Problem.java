@@ -1,7 +1,7 @@
 package io.gavel.broker.web;
 
 import io.gavel.broker.RefusedException;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.javalin.http.HttpResponseException;
 import io.javalin.http.HttpStatus;
 

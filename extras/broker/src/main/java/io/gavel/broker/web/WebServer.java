@@ -1,12 +1,12 @@
 package io.gavel.broker.web;
 
-import io.gavel.gateway.ServedCertificate;
-import io.gavel.gateway.http.ClientLimits;
-import io.gavel.gateway.http.JavalinServer;
+import io.gavel.http.ClientLimits;
+import io.gavel.http.JavalinServer;
 import io.gavel.monitoring.Meters;
 import io.gavel.notifier.NotifierApi;
 import io.gavel.openapi.ApiPage;
 import io.gavel.openapi.ApiPageRoutes;
+import io.gavel.tls.ServedCertificate;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;

@@ -2,8 +2,8 @@ package io.gavel.broker.model;
 
 import io.gavel.client.Account;
 import io.gavel.client.AccountSummary;
+import io.gavel.database.SqliteDatabase;
 import io.gavel.gateway.projection.Retention;
-import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.reporter.Kind;
 import io.gavel.reporter.Reports;
 import io.gavel.reporter.ledger.Ledger;

@@ -1,5 +1,7 @@
 package io.gavel.gateway.projection;
 
+import io.gavel.database.Migration;
+import io.gavel.database.Sql;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.MergedPlace;
 

@@ -1,6 +1,10 @@
 package io.gavel.gateway.projection;
 
 import io.aeron.Aeron;
+import io.gavel.database.Database;
+import io.gavel.database.DatabaseException;
+import io.gavel.database.Schema;
+import io.gavel.database.Sql;
 import io.gavel.events.LostEventsException;
 import io.gavel.events.RestorePolicy;
 import io.gavel.format.UnknownFormatException;

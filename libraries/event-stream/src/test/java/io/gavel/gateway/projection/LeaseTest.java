@@ -1,5 +1,11 @@
 package io.gavel.gateway.projection;
 
+import io.gavel.database.Database;
+import io.gavel.database.DatabaseException;
+import io.gavel.database.Migration;
+import io.gavel.database.PostgresDatabase;
+import io.gavel.database.Schema;
+import io.gavel.database.Sql;
 import io.gavel.gateway.EventEncoder;
 import io.gavel.gateway.ReplayedBatches;
 import io.gavel.gateway.feed.Checkpoint;

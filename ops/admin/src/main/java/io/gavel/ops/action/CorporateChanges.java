@@ -11,7 +11,7 @@ import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SplitAssetDecoder;

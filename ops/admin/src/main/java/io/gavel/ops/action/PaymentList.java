@@ -3,7 +3,7 @@ package io.gavel.ops.action;
 import io.gavel.client.Payment;
 import io.gavel.client.PaymentListing;
 import io.gavel.client.PaymentPage;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.VenueOptions;
 

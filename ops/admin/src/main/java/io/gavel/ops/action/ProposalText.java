@@ -6,7 +6,7 @@ import io.gavel.client.Proposal;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.ops.storage.MessageSchema;
+import io.gavel.ops.recorded.MessageSchema;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Asset;

@@ -8,7 +8,7 @@ import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.schema.LogonKind;
 import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;

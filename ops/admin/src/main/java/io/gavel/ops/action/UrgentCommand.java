@@ -8,7 +8,7 @@ import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Rejections;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.ShardMap;
 

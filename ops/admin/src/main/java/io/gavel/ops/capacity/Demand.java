@@ -19,7 +19,7 @@ public record Demand(
 {
     /** Of the orders, those that use a client order id, and those that make a trade: as in the benchmarks' mix. */
     static final double IDS_PER_ORDER = 0.45;
-    static final double TRADES_PER_ORDER = 0.1;
+    public static final double TRADES_PER_ORDER = 0.1;
     /** So many users are taken to trade as members do. */
     static final int BUSY_USERS_MAX = 65_536;
 

@@ -1,7 +1,7 @@
 package io.gavel.ops.capacity;
 
 import io.gavel.engine.capacity.Capacity;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import tools.jackson.databind.JsonNode;
 
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.gavel.ops.cli;
 
 import io.gavel.format.Directories;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.text.TextFile;
 
 import java.io.IOException;
@@ -28,7 +28,7 @@ public record Contexts(Caller caller)
             Optional.of(TextFile.read(choice()).strip()) : Optional.empty();
     }
 
-    List<String> names() throws IOException
+    public List<String> names() throws IOException
     {
         if (!Files.isDirectory(directory()))
         {
@@ -40,7 +40,7 @@ public record Contexts(Caller caller)
     }
 
     /** The file of a context. As ssh does with a key, this refuses one that others may read. */
-    Path file(final String name) throws IOException
+    public Path file(final String name) throws IOException
     {
         final Path file = existing(name);
         if (!Secrets.isPrivate(file))
@@ -50,7 +50,7 @@ public record Contexts(Caller caller)
         return file;
     }
 
-    void add(final String name, final VenueFile venue) throws IOException
+    public void add(final String name, final VenueFile venue) throws IOException
     {
         if (Files.exists(path(name)))
         {
@@ -60,18 +60,18 @@ public record Contexts(Caller caller)
         venue.write(path(name));
     }
 
-    void use(final String name) throws IOException
+    public void use(final String name) throws IOException
     {
         file(name);
         Secrets.write(choice(), name + "\n");
     }
 
-    void useNone() throws IOException
+    public void useNone() throws IOException
     {
         Files.deleteIfExists(choice());
     }
 
-    void remove(final String name) throws IOException
+    public void remove(final String name) throws IOException
     {
         Files.delete(existing(name));
         if (chosen().filter(name::equals).isPresent())

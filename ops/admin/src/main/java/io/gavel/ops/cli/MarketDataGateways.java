@@ -1,9 +1,9 @@
 package io.gavel.ops.cli;
 
 import io.gavel.client.transport.Gateways;
-import io.gavel.ops.venue.HttpAnswer;
-import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.HttpAnswer;
+import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.VenueFile;
 
 import java.net.URI;
 import java.net.URLEncoder;

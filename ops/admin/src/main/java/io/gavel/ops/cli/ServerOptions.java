@@ -1,9 +1,9 @@
 package io.gavel.ops.cli;
 
 import io.gavel.format.Directories;
-import io.gavel.gateway.Certificates;
-import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.GatewayContext;
+import io.gavel.settings.GatewayConfigurationException;
+import io.gavel.tls.Certificates;
 import io.gavel.trading.fix.FixAcceptor;
 import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.Networks;

@@ -4,7 +4,7 @@ import io.gavel.client.Courier;
 import io.gavel.client.GavelClient;
 import io.gavel.client.ShardDesk;
 import io.gavel.client.ShardStatus;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 
 import java.time.Duration;
 import java.util.Collection;

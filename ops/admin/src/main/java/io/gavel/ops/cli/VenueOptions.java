@@ -5,7 +5,7 @@ import io.gavel.client.ExecutionListener;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.transport.Gateways;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
@@ -190,7 +190,7 @@ public final class VenueOptions
     }
 
     /** The venue with the password of who gives the command, where the options name either. */
-    VenueFile withCredentials(final Output output) throws IOException
+    public VenueFile withCredentials(final Output output) throws IOException
     {
         final VenueFile known = venue(output);
         if (participant == null && !passwords.hasFile())

@@ -1,7 +1,7 @@
 package io.gavel.ops.cli;
 
-import io.gavel.ops.venue.VenueFile;
-import io.gavel.ops.venue.VenuePointer;
+import io.gavel.ops.remote.VenueFile;
+import io.gavel.ops.remote.VenuePointer;
 import io.gavel.text.TextException;
 import io.gavel.text.TextFile;
 import io.gavel.venue.Members;

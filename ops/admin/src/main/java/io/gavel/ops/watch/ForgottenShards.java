@@ -1,6 +1,6 @@
 package io.gavel.ops.watch;
 
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
 import io.gavel.venue.ShardPage;

@@ -1,7 +1,7 @@
 package io.gavel.ops.watch;
 
 import io.gavel.cluster.NodeState;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.gavel.ops.watch;
 
-import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.Patience;
 
 import java.time.Duration;
 import java.util.List;

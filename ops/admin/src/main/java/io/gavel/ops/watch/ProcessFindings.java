@@ -3,8 +3,8 @@ package io.gavel.ops.watch;
 import io.gavel.cluster.config.OtherProcesses;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
-import io.gavel.ops.venue.HttpAnswer;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.HttpAnswer;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.venue.Members;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -22,7 +22,7 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
 /** Asks the nodes about the venue's other processes, and says what is wrong with those. */
-final class ProcessFindings
+public final class ProcessFindings
 {
     // Longer than a node waits for the processes.
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -133,7 +133,7 @@ final class ProcessFindings
     }
 
     /** A row for each, behind an empty line. Empty where the nodes know of none. */
-    static String text(final List<ProcessHealth> processes)
+    public static String text(final List<ProcessHealth> processes)
     {
         final Table table = new Table("PROCESS", "HOST", "STATE");
         processes.forEach(process -> table.row(process.name(), process.host(), process.state()));

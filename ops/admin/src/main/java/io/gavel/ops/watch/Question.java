@@ -1,6 +1,6 @@
 package io.gavel.ops.watch;
 
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import tools.jackson.databind.JsonNode;
 
 import java.net.URI;
@@ -11,18 +11,18 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /** A request for a status that runs beside others, so that silent processes don't add up their timeouts. */
-final class Question
+public final class Question
 {
     private final FutureTask<Optional<JsonNode>> answer;
 
     /** Asks at once, unless the server is null. */
-    Question(final URI server, final String path)
+    public Question(final URI server, final String path)
     {
         this(server, path, null);
     }
 
     /** The same for a client gateway, with the venue's certificates or null. */
-    Question(final URI server, final String path, final Path certificates)
+    public Question(final URI server, final String path, final Path certificates)
     {
         answer = begin(() ->
             server == null ? Optional.empty() : NodeStatus.jsonOfGateway(server.resolve(path), certificates));
@@ -35,7 +35,7 @@ final class Question
         return task;
     }
 
-    Optional<JsonNode> answer() throws InterruptedException
+    public Optional<JsonNode> answer() throws InterruptedException
     {
         return await(answer);
     }

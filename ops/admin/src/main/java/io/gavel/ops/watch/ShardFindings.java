@@ -2,8 +2,8 @@ package io.gavel.ops.watch;
 
 import io.gavel.cluster.backup.NodeCopy;
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.Patience;
 import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.ShardMap;
 import tools.jackson.databind.JsonNode;

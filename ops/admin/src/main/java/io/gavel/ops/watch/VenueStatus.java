@@ -3,7 +3,7 @@ package io.gavel.ops.watch;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
 import tools.jackson.databind.JsonNode;
@@ -216,7 +216,7 @@ public record VenueStatus(
     }
 
     /** What follows the nodes: whether they delete, and for whom they don't. Empty where there is nothing to say. */
-    String retentionText()
+    public String retentionText()
     {
         final Consumers consumers = Consumers.of(this);
         final List<String> off = nodes.stream().flatMap(Optional::stream)

@@ -1,8 +1,8 @@
 package io.gavel.ops.watch;
 
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
 import tools.jackson.databind.JsonNode;

@@ -1,6 +1,6 @@
 package io.gavel.ops.watch;
 
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.venue.Members;
 
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package io.gavel.ops.watch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.venue.Members;
 import java.util.List;
 import java.util.Optional;

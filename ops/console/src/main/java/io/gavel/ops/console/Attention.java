@@ -8,7 +8,7 @@ import io.gavel.client.Participant;
 import io.gavel.client.PaymentPage;
 import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.action.PaymentList;
 import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.cli.Behaviours;

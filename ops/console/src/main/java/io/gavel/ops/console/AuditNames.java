@@ -6,7 +6,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.Participant;
 import io.gavel.ops.action.TermsChanges;
 import io.gavel.ops.cli.Pages;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.schema.AccountAddedDecoder;
 import io.gavel.schema.AssetAddedDecoder;
 import io.gavel.schema.AssetRenamedDecoder;

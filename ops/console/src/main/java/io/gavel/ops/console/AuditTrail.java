@@ -1,19 +1,19 @@
 package io.gavel.ops.console;
 
 import io.gavel.client.AdminReport;
+import io.gavel.database.DatabaseException;
+import io.gavel.database.Migration;
+import io.gavel.database.Schema;
+import io.gavel.database.Sql;
+import io.gavel.database.SqliteDatabase;
+import io.gavel.database.Statements;
 import io.gavel.format.Disks;
 import io.gavel.gateway.feed.Checkpoint;
-import io.gavel.gateway.projection.DatabaseException;
-import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.Progress;
 import io.gavel.gateway.projection.Retention;
-import io.gavel.gateway.projection.Schema;
-import io.gavel.gateway.projection.Sql;
-import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.lost.Restriction;
 import io.gavel.ops.lost.RestrictionTable;
-import io.gavel.trading.records.Statements;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.gavel.ops.console;
 
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.console.Cell.Tone;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 

@@ -1,7 +1,7 @@
 package io.gavel.ops.console;
 
 import io.gavel.client.TradingHours;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.action.CalendarChanges;
 import io.gavel.ops.action.MarketChanges;
 import io.gavel.schema.Role;

@@ -3,7 +3,7 @@ package io.gavel.ops.console;
 import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.cli.AccountArgument;
 import io.gavel.ops.cli.CommandFailure;

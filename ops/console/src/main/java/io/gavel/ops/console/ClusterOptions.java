@@ -1,7 +1,7 @@
 package io.gavel.ops.console;
 
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.venue.CommandSupervisor;
+import io.gavel.ops.remote.CommandSupervisor;
 import picocli.CommandLine.Option;
 
 import java.net.URI;

@@ -1,10 +1,10 @@
 package io.gavel.ops.console;
 
 import io.gavel.cluster.backup.BackupException;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.console.Cell.Tone;
-import io.gavel.ops.storage.LiveStorage;
+import io.gavel.ops.recorded.LiveStorage;
 import io.gavel.ops.watch.Sample;
 import io.gavel.ops.watch.Verdict;
 import io.gavel.schema.Role;

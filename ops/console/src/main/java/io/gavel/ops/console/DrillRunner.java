@@ -1,6 +1,6 @@
 package io.gavel.ops.console;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.cli.Output;
 import io.gavel.process.Subprocess;
 import tools.jackson.core.JacksonException;

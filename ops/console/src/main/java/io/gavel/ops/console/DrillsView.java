@@ -1,6 +1,6 @@
 package io.gavel.ops.console;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.console.Cell.Tone;
 import io.gavel.schema.Role;
 import tools.jackson.databind.JsonNode;

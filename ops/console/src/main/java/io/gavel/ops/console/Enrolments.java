@@ -4,7 +4,7 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.StaffDesk;
 import io.gavel.client.StaffLogon;
 import io.gavel.factor.FactorStore;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.LogonKind;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Epochs;

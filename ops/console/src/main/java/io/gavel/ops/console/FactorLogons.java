@@ -3,7 +3,7 @@ package io.gavel.ops.console;
 import io.gavel.client.StaffDesk;
 import io.gavel.client.StaffLogon;
 import io.gavel.factor.FactorStore;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;
 

@@ -1,7 +1,7 @@
 package io.gavel.ops.console;
 
 import io.gavel.client.transport.Gateways;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;

@@ -4,7 +4,7 @@ import io.gavel.cache.RecentMap;
 import io.gavel.factor.FactorSession;
 import io.gavel.factor.Factors;
 import io.gavel.format.UncheckedIo;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.console.AuditTrail.Outcome;
 import io.gavel.ops.console.FactorLogons.Claim;

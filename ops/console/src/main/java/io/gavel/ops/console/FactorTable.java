@@ -1,12 +1,12 @@
 package io.gavel.ops.console;
 
+import io.gavel.database.Migration;
+import io.gavel.database.PostgresDatabase;
+import io.gavel.database.Schema;
+import io.gavel.database.Sql;
+import io.gavel.database.SqliteDatabase;
 import io.gavel.factor.FactorStore;
-import io.gavel.gateway.projection.Migration;
-import io.gavel.gateway.projection.PostgresDatabase;
-import io.gavel.gateway.projection.Schema;
-import io.gavel.gateway.projection.Sql;
-import io.gavel.gateway.projection.SqliteDatabase;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 
 import java.sql.Connection;
 import java.sql.SQLException;

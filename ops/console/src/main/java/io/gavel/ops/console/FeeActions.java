@@ -2,7 +2,7 @@ package io.gavel.ops.console;
 
 import io.gavel.client.FeeRates;
 import io.gavel.client.Participant;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.action.FeeChanges;
 import io.gavel.ops.action.Party;
 import io.gavel.ops.cli.Participants;

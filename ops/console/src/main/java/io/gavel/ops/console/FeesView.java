@@ -5,7 +5,7 @@ import io.gavel.client.FeeTiers;
 import io.gavel.client.GavelClient;
 import io.gavel.client.LedgerDesk;
 import io.gavel.client.Participant;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.action.FeeTexts;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Pages;

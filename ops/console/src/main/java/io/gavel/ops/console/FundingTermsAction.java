@@ -4,7 +4,7 @@ import io.gavel.client.FundedAsset;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.Participant;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.FundingTermsChanges;
 import io.gavel.ops.action.FundingTexts;

@@ -1,7 +1,7 @@
 package io.gavel.ops.console;
 
 import com.nimbusds.oauth2.sdk.id.Subject;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.console.Provider.Grant;
 import io.gavel.schema.AdmitStaffEncoder;
 import io.gavel.schema.Role;

@@ -3,7 +3,7 @@ package io.gavel.ops.console;
 import io.gavel.format.UncheckedIo;
 import io.gavel.format.VersionFile;
 import io.gavel.ops.cli.Secrets;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.schema.Role;
 import io.gavel.trading.http.TradingJson;
 import io.gavel.venue.ScramSha256;

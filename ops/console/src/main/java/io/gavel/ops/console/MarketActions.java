@@ -5,7 +5,7 @@ import io.gavel.client.DayRoll;
 import io.gavel.client.ListingStatus;
 import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.action.MarketChanges;
 import io.gavel.ops.action.MarketChanges.CollarParts;
 import io.gavel.ops.console.Action.Plan;

@@ -1,12 +1,12 @@
 package io.gavel.ops.console;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.console.Action.Plan;
 import io.gavel.ops.console.Cell.Tone;
-import io.gavel.ops.upgrade.Restarts;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.ops.watch.NewSnapshot;
+import io.gavel.ops.watch.Restarts;
 import io.gavel.ops.watch.Sample;
 import io.gavel.ops.watch.StateHash;
 import io.gavel.schema.Role;

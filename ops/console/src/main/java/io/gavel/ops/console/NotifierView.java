@@ -1,7 +1,7 @@
 package io.gavel.ops.console;
 
-import io.gavel.gateway.projection.DatabaseException;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.database.DatabaseException;
+import io.gavel.http.ApiException;
 import io.gavel.notifier.Channel;
 import io.gavel.notifier.DeadLetters;
 import io.gavel.notifier.Notifier;

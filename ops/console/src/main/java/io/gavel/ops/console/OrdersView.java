@@ -1,14 +1,14 @@
 package io.gavel.ops.console;
 
 import io.gavel.client.ExecutionReport;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.action.MarketChanges;
 import io.gavel.ops.console.Action.Plan;
 import io.gavel.ops.console.Cell.Tone;
-import io.gavel.ops.trading.OrderLife;
-import io.gavel.ops.trading.OrderSearch;
-import io.gavel.ops.trading.OrderSearch.Found;
-import io.gavel.ops.trading.OrderSearch.Wanted;
+import io.gavel.ops.orders.OrderLife;
+import io.gavel.ops.orders.OrderSearch;
+import io.gavel.ops.orders.OrderSearch.Found;
+import io.gavel.ops.orders.OrderSearch.Wanted;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdStatus;
 import io.gavel.schema.Role;

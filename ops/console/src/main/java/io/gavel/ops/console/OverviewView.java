@@ -1,10 +1,10 @@
 package io.gavel.ops.console;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.action.AccessChanges;
 import io.gavel.ops.console.Cell.Tone;
-import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.ops.watch.OldCallers;
 import io.gavel.ops.watch.ProcessHealth;
 import io.gavel.ops.watch.Sample;

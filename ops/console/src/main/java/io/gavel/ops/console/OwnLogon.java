@@ -3,7 +3,7 @@ package io.gavel.ops.console;
 import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.StaffDesk;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.cli.Rejections;
 import io.gavel.schema.LogonKind;
 import io.gavel.venue.Epochs;

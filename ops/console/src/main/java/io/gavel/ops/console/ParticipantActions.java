@@ -1,7 +1,7 @@
 package io.gavel.ops.console;
 
 import io.gavel.client.Participant;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.action.AccessChanges;
 import io.gavel.ops.action.Party;
 import io.gavel.ops.action.TermsChanges;

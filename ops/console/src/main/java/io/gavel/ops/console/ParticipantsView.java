@@ -10,7 +10,7 @@ import io.gavel.client.ParticipantTerms;
 import io.gavel.client.RiskLimit;
 import io.gavel.client.WorthUse;
 import io.gavel.engine.admin.Permissions;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.action.RiskChanges;
 import io.gavel.ops.action.TermsChanges;
 import io.gavel.ops.action.WorthLimits;

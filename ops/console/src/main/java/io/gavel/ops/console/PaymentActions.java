@@ -1,7 +1,7 @@
 package io.gavel.ops.console;
 
 import io.gavel.client.Payment;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.FundingChanges;
 import io.gavel.ops.action.FundingTermsChanges;

@@ -12,7 +12,7 @@ import io.gavel.client.Staff;
 import io.gavel.client.StaffLogon;
 import io.gavel.venue.Feature;
 import io.gavel.engine.admin.Permissions;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.schema.LogonKind;

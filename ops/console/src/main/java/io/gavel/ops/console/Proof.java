@@ -1,6 +1,6 @@
 package io.gavel.ops.console;
 
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 
 import java.time.Duration;
 import java.time.Instant;

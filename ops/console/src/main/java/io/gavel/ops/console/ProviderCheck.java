@@ -3,7 +3,7 @@ package io.gavel.ops.console;
 import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.id.State;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.console.Provider.Attempt;
 import io.gavel.ops.console.Provider.Grant;
 

@@ -4,7 +4,7 @@ import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.id.State;
 import io.gavel.cache.RecentMap;
 import io.gavel.client.StaffLogon;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.console.Provider.Attempt;
 import io.gavel.ops.console.Sessions.Session;

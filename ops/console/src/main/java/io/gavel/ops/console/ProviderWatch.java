@@ -2,7 +2,7 @@ package io.gavel.ops.console;
 
 import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.id.Subject;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.console.AuditTrail.Outcome;
 import io.gavel.ops.console.Provider.Grant;
 import io.gavel.ops.console.Sessions.Session;

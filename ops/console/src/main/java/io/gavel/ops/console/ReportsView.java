@@ -1,11 +1,12 @@
 package io.gavel.ops.console;
 
-import io.gavel.gateway.projection.DatabaseException;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.database.DatabaseException;
+import io.gavel.http.ApiException;
+import io.gavel.http.Download;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.console.Cell.Tone;
-import io.gavel.ops.report.EngineBalances;
+import io.gavel.ops.ledger.EngineBalances;
 import io.gavel.ops.watch.Sample;
 import io.gavel.reporter.Kind;
 import io.gavel.reporter.Reports;
@@ -16,7 +17,6 @@ import io.gavel.reporter.report.Sheet;
 import io.gavel.reporter.serve.ReportFile;
 import io.gavel.reporter.serve.ReportRun;
 import io.gavel.reporter.serve.ReportWorkers;
-import io.gavel.trading.http.Download;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import io.gavel.client.Participant;
 import io.gavel.client.RiskLimit;
 import io.gavel.client.WorthLimit;
 import io.gavel.client.WorthUse;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.Party;
 import io.gavel.ops.action.RiskChanges;

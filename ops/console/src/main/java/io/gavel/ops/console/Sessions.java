@@ -2,9 +2,9 @@ package io.gavel.ops.console;
 
 import io.gavel.client.StaffLogon;
 import io.gavel.factor.FactorStore;
-import io.gavel.gateway.http.ClientLimits;
-import io.gavel.gateway.http.HttpSettings;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
+import io.gavel.http.ClientLimits;
+import io.gavel.http.HttpSettings;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.schema.Role;
 

@@ -2,13 +2,13 @@ package io.gavel.ops.console;
 
 import io.gavel.client.DirectoryPage;
 import io.gavel.client.Participant;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.action.AccessChanges;
 import io.gavel.ops.action.KeyChanges;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.console.Action.Plan;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.Role;
 import io.gavel.trading.keys.FirstKey;

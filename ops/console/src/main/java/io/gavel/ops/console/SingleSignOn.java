@@ -3,7 +3,7 @@ package io.gavel.ops.console;
 import io.gavel.client.AdminReport;
 import io.gavel.client.StaffDesk;
 import io.gavel.client.StaffLogon;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.http.ApiException;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Secrets;

@@ -1,7 +1,7 @@
 package io.gavel.ops.console;
 
-import io.gavel.gateway.republish.ApiException;
-import io.gavel.trading.http.Download;
+import io.gavel.http.ApiException;
+import io.gavel.http.Download;
 
 import java.io.IOException;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gavel.ops.console;
 
 import io.gavel.client.GavelClient;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.schema.Role;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

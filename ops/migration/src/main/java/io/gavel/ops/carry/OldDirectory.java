@@ -6,7 +6,7 @@ import io.gavel.format.Directories;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.text.TextFile;
 
 import java.io.File;

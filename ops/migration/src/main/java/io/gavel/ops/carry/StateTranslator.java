@@ -11,7 +11,7 @@ import io.gavel.engine.market.Group;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.KillSwitches;
-import io.gavel.engine.snapshot.StateHash;
+import io.gavel.engine.table.StateHash;
 import io.gavel.schema.*;
 import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.concurrent.UnsafeBuffer;

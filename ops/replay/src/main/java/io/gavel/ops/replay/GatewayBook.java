@@ -1,7 +1,7 @@
 package io.gavel.ops.replay;
 
 import io.gavel.ops.cli.CommandFailure;
-import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.schema.Side;
 import tools.jackson.databind.JsonNode;
 

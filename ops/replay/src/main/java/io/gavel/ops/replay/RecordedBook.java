@@ -1,12 +1,10 @@
 package io.gavel.ops.replay;
 
-import io.gavel.ops.itch.ItchFormatException;
-import io.gavel.ops.itch.ItchMessage.AddOrder;
-import io.gavel.ops.itch.ItchMessage.OrderDeleted;
-import io.gavel.ops.itch.ItchMessage.OrderExecuted;
-import io.gavel.ops.itch.ItchMessage.OrderReduced;
-import io.gavel.ops.itch.ItchMessage.OrderReplaced;
-import io.gavel.ops.itch.ItchMessage;
+import io.gavel.ops.replay.ItchMessage.AddOrder;
+import io.gavel.ops.replay.ItchMessage.OrderDeleted;
+import io.gavel.ops.replay.ItchMessage.OrderExecuted;
+import io.gavel.ops.replay.ItchMessage.OrderReduced;
+import io.gavel.ops.replay.ItchMessage.OrderReplaced;
 import io.gavel.schema.Side;
 
 import java.util.ArrayList;

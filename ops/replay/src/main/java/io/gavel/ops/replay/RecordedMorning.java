@@ -1,11 +1,8 @@
 package io.gavel.ops.replay;
 
-import io.gavel.ops.itch.ItchMessage.AddOrder;
-import io.gavel.ops.itch.ItchMessage.HiddenTrade;
-import io.gavel.ops.itch.ItchMessage.StockDirectory;
-import io.gavel.ops.itch.ItchMessage;
-import io.gavel.ops.itch.ItchMessageType;
-import io.gavel.ops.itch.ItchReader;
+import io.gavel.ops.replay.ItchMessage.AddOrder;
+import io.gavel.ops.replay.ItchMessage.HiddenTrade;
+import io.gavel.ops.replay.ItchMessage.StockDirectory;
 import io.gavel.schema.Side;
 
 import io.gavel.venue.Asset;

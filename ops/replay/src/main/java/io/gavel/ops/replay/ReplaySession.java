@@ -5,7 +5,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.UnknownSymbolException;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
-import io.gavel.ops.venue.GatewayStatus;
+import io.gavel.ops.remote.GatewayStatus;
 import io.gavel.ops.venue.Shares;
 import io.gavel.ops.watch.StateHash;
 import io.gavel.venue.Listing;

@@ -1,18 +1,14 @@
 package io.gavel.ops.replay;
 
 import io.gavel.itch.StockState;
-import io.gavel.ops.itch.ItchFormatException;
-import io.gavel.ops.itch.ItchMessage.AddOrder;
-import io.gavel.ops.itch.ItchMessage.BrokenTrade;
-import io.gavel.ops.itch.ItchMessage.CrossTrade;
-import io.gavel.ops.itch.ItchMessage.OrderDeleted;
-import io.gavel.ops.itch.ItchMessage.OrderExecuted;
-import io.gavel.ops.itch.ItchMessage.OrderReduced;
-import io.gavel.ops.itch.ItchMessage.OrderReplaced;
-import io.gavel.ops.itch.ItchMessage.Status;
-import io.gavel.ops.itch.ItchMessage;
-import io.gavel.ops.itch.ItchMessageType;
-import io.gavel.ops.itch.ItchReader;
+import io.gavel.ops.replay.ItchMessage.AddOrder;
+import io.gavel.ops.replay.ItchMessage.BrokenTrade;
+import io.gavel.ops.replay.ItchMessage.CrossTrade;
+import io.gavel.ops.replay.ItchMessage.OrderDeleted;
+import io.gavel.ops.replay.ItchMessage.OrderExecuted;
+import io.gavel.ops.replay.ItchMessage.OrderReduced;
+import io.gavel.ops.replay.ItchMessage.OrderReplaced;
+import io.gavel.ops.replay.ItchMessage.Status;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradingPhase;
 

@@ -3,7 +3,7 @@ package io.gavel.ops.replay;
 import io.gavel.client.ConnectionListener;
 import io.gavel.client.ExecutionListener;
 import io.gavel.client.ExecutionReport;
-import io.gavel.ops.venue.Patience;
+import io.gavel.ops.remote.Patience;
 import io.gavel.schema.ExecType;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.gavel.ops.demo;
 
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
-import io.gavel.ops.venue.VenuePointer;
+import io.gavel.ops.remote.VenuePointer;
 import tools.jackson.core.JacksonException;
 
 import java.io.Closeable;

@@ -4,8 +4,8 @@ import io.gavel.broker.web.BrokerServer;
 import io.gavel.broker.web.SettingsFile;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.LocalVenue;
-import io.gavel.ops.venue.Patience;
 import io.gavel.trading.keys.NewKey;
 import org.agrona.CloseHelper;
 

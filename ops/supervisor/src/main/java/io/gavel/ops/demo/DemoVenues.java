@@ -2,10 +2,10 @@ package io.gavel.ops.demo;
 
 import io.gavel.client.GavelClient;
 import io.gavel.gateway.itch.ItchSettings;
+import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.FreePorts;
 import io.gavel.ops.venue.LocalVenue;
-import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.venue.VenueKeeper;
 import org.agrona.CloseHelper;

@@ -1,8 +1,8 @@
 package io.gavel.ops.seal;
 
-import io.gavel.gateway.projection.CheckpointHold;
-import io.gavel.gateway.projection.Sql;
-import io.gavel.gateway.projection.SqliteDatabase;
+import io.gavel.database.CheckpointHold;
+import io.gavel.database.Sql;
+import io.gavel.database.SqliteDatabase;
 
 import java.io.IOException;
 import java.io.InputStream;

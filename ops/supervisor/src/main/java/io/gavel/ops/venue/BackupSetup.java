@@ -2,6 +2,7 @@ package io.gavel.ops.venue;
 
 import io.gavel.format.Directories;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.ops.seal.SealKeys;
 import io.gavel.ops.seal.SealedFile;
 

@@ -1,15 +1,15 @@
 package io.gavel.ops.venue;
 
 import io.gavel.format.Sha256;
-import io.gavel.gateway.Authority;
-import io.gavel.gateway.CertifiedKey;
-import io.gavel.gateway.ServedCertificate;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.venue.FolderCertificates.Server;
+import io.gavel.tls.Authority;
+import io.gavel.tls.CertifiedKey;
+import io.gavel.tls.ServedCertificate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

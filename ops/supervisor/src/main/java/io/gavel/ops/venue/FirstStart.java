@@ -9,6 +9,8 @@ import io.gavel.ops.apply.Plan;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.remote.Patience;
+import io.gavel.ops.remote.VenueFile;
 
 import java.io.IOException;
 import java.nio.file.Files;

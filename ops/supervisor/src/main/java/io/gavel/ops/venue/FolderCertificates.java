@@ -1,8 +1,8 @@
 package io.gavel.ops.venue;
 
-import io.gavel.gateway.Authority;
-import io.gavel.gateway.Certificates;
-import io.gavel.gateway.CertifiedKey;
+import io.gavel.tls.Authority;
+import io.gavel.tls.Certificates;
+import io.gavel.tls.CertifiedKey;
 
 import java.io.IOException;
 import java.nio.file.Files;

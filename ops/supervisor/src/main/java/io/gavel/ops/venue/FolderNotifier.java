@@ -1,6 +1,7 @@
 package io.gavel.ops.venue;
 
 import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.text.TextFile;
 import io.gavel.venue.Members;
 

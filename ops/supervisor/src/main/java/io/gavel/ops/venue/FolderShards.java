@@ -12,6 +12,8 @@ import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.FillLogons;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.remote.Patience;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;
 import io.gavel.venue.Feature;

@@ -6,6 +6,7 @@ import io.gavel.client.StaffDesk;
 import io.gavel.format.Directories;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;
 

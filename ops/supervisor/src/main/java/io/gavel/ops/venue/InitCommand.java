@@ -2,7 +2,6 @@ package io.gavel.ops.venue;
 
 import io.gavel.format.Directories;
 import io.gavel.format.SyncedFiles;
-import io.gavel.gateway.Authority;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.capacity.Demand;
 import io.gavel.ops.capacity.DemandOptions;
@@ -12,6 +11,7 @@ import io.gavel.ops.capacity.ReporterPlan;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.tls.Authority;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
 import org.agrona.IoUtil;

@@ -1,6 +1,7 @@
 package io.gavel.ops.venue;
 
 import io.gavel.cluster.config.NodeSetting;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.venue.Members;
 
 import java.io.IOException;

@@ -1,10 +1,11 @@
 package io.gavel.ops.venue;
 
-import io.gavel.gateway.CertifiedKey;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.remote.VenueFile;
+import io.gavel.tls.CertifiedKey;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

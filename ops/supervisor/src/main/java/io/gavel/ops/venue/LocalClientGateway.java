@@ -1,11 +1,11 @@
 package io.gavel.ops.venue;
 
 import io.gavel.client.GavelClient;
-import io.gavel.gateway.Certificates;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.Role;
+import io.gavel.tls.Certificates;
 import io.gavel.trading.fix.SessionDefinition;
 import io.gavel.trading.fix.SessionRegistry;
 import io.gavel.trading.keys.MasterKey;

@@ -1,6 +1,7 @@
 package io.gavel.ops.venue;
 
-import io.gavel.gateway.projection.DatabaseException;
+import io.gavel.database.DatabaseException;
+import io.gavel.ops.remote.Patience;
 import io.gavel.reporter.Reports;
 import io.gavel.reporter.ledger.LedgerReader;
 import io.gavel.reporter.report.ReportException;

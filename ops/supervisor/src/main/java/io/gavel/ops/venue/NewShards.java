@@ -7,6 +7,7 @@ import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.schema.AddShardEncoder;
 import io.gavel.venue.Members;
 import io.gavel.venue.ScramSha256;

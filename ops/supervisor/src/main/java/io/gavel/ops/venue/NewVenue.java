@@ -3,10 +3,11 @@ package io.gavel.ops.venue;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.format.Directories;
 import io.gavel.format.Resources;
-import io.gavel.gateway.Authority;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.remote.VenueFile;
+import io.gavel.tls.Authority;
 import io.gavel.venue.Members;
 
 import java.io.IOException;

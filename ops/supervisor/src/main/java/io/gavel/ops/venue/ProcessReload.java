@@ -4,6 +4,7 @@ import io.gavel.cluster.config.NodeContext;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Commands;
 import io.gavel.ops.cli.Errors;
+import io.gavel.ops.remote.NodeStatus;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.venue.Members;
 

@@ -2,6 +2,7 @@ package io.gavel.ops.venue;
 
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.remote.Patience;
 import io.gavel.text.TextListener;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.fix.FixClient;

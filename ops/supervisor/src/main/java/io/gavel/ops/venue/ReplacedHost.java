@@ -1,11 +1,11 @@
 package io.gavel.ops.venue;
 
 import io.gavel.cluster.config.NodeSetting;
-import io.gavel.gateway.Authority;
-import io.gavel.gateway.CertifiedKey;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.text.TextFile;
+import io.gavel.tls.Authority;
+import io.gavel.tls.CertifiedKey;
 import io.gavel.venue.Members;
 
 import java.io.IOException;

@@ -6,6 +6,7 @@ import io.gavel.ops.cli.Contexts;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.remote.VenuePointer;
 import io.gavel.process.ShutdownHook;
 import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;

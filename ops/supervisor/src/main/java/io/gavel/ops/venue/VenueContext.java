@@ -3,6 +3,7 @@ package io.gavel.ops.venue;
 import io.gavel.cluster.config.Durability;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.gateway.itch.ItchSettings;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.process.Jvm;
 import io.gavel.venue.ShardMap;
 import org.agrona.SystemUtil;

@@ -4,6 +4,7 @@ import io.gavel.cluster.config.NodeSetting;
 import io.gavel.format.Directories;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.text.TextFile;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;

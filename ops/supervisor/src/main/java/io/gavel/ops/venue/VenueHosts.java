@@ -2,11 +2,12 @@ package io.gavel.ops.venue;
 
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
-import io.gavel.gateway.Authority;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.text.TextFile;
+import io.gavel.tls.Authority;
 import io.gavel.venue.Members;
 
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.gavel.ops.venue;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.format.Directories;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.remote.VenueFile;
 import io.gavel.venue.ArchiveCredentials;
 
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.gavel.ops.seal;
 
-import io.gavel.gateway.projection.CheckpointHold;
-import io.gavel.gateway.projection.Sql;
-import io.gavel.gateway.projection.SqliteDatabase;
+import io.gavel.database.CheckpointHold;
+import io.gavel.database.Sql;
+import io.gavel.database.SqliteDatabase;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Secrets;
 import org.junit.jupiter.api.BeforeAll;

@@ -1,0 +1,291 @@
+package io.gavel.engine.order;
+
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Ledger;
+import io.gavel.engine.fee.FeeSchedule;
+import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.risk.Exposures;
+import io.gavel.engine.risk.OrderRows;
+import io.gavel.engine.risk.PreTradeRisk;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Side;
+import io.gavel.schema.TimeInForce;
+import io.gavel.venue.Feature;
+
+import static io.gavel.schema.RejectReason.NONE;
+
+/**
+ * Checks that an order is within its owner's means: first the risk limits, for which it asks {@link PreTradeRisk}, and
+ * then the account's balance. It also finds the highest fee that the order may be charged, as a buy has to cover that.
+ */
+final class LimitAndBalanceChecks
+{
+    private final Venue venue;
+    private final Ledger ledger;
+    private final PreTradeRisk risk;
+    private final FillCheck fillCheck;
+    private final ExitReserve exitReserve;
+
+    LimitAndBalanceChecks(final Venue venue, final FillCheck fillCheck)
+    {
+        this.venue = venue;
+        this.fillCheck = fillCheck;
+        ledger = venue.accounts().balances();
+        risk = new PreTradeRisk(venue);
+        exitReserve = new ExitReserve(venue);
+    }
+
+    RejectReason checkNewOrder(final Candidate candidate)
+    {
+        final OrderForm form = candidate.form;
+        final Instrument instrument = candidate.instrument;
+        final int lots = form.tradableLots();
+        // An order with two limits, of which one cancels the other, must be covered at the higher one.
+        final long heldTicks = Math.max(candidate.priceTicks, form.stopLimitTicks);
+        final long worthMinor = OpenOrders.notionalMinor(instrument, Math.max(heldTicks, form.countedStopTicks), lots);
+        if (worthMinor < 0 || !candidate.rows.hasRoomFor(worthMinor))
+        {
+            return RejectReason.NOTIONAL_OVERFLOW;
+        }
+        // Most orders meet none in the book, and need no look at its price.
+        final boolean mayCross =
+            0 == candidate.priceTicks || instrument.book().wouldMatch(form.side, candidate.priceTicks);
+        final long wholeMinor = mayCross ? Math.max(worthMinor, worthAtOnceMinor(candidate, lots)) : worthMinor;
+        final RejectReason ofLimits = checkLimits(candidate, form.side, lots, wholeMinor, lots, worthMinor);
+        if (NONE != ofLimits)
+        {
+            return ofLimits;
+        }
+        candidate.feeRate = highestFeeRate(candidate);
+        final boolean isPaidFor = Side.SELL == form.side ? hasShares(candidate, lots) :
+            hasCash(candidate, OpenOrders.neededMinor(instrument, heldTicks, lots, candidate.feeRate));
+        if (!isPaidFor)
+        {
+            return RejectReason.INSUFFICIENT_BALANCE;
+        }
+        if (form.isPlain || !form.reservesExit(venue.behaviour()))
+        {
+            return NONE;
+        }
+        exitReserve.prices(instrument, form.side, form.takeProfitTicks, form.stopLossTicks, form.stopLossLimitTicks);
+        return checkExit(candidate, 0, lots, worthMinor);
+    }
+
+    // A sell may get more than its limit, and a market order has none. So the cap counts them at the best price.
+    private long worthAtOnceMinor(final Candidate candidate, final int lots)
+    {
+        final OrderForm form = candidate.form;
+        final boolean isLimitBuy = Side.BUY == form.side && 0 != candidate.priceTicks;
+        final boolean waits = !form.isPlain && (form.isStop() || form.isForAuction());
+        if (isLimitBuy || waits || !venue.behaviour().has(Feature.ORDER_CAPS))
+        {
+            return 0;
+        }
+        final long worthMinor = worthAtBestPriceMinor(candidate, form.side, lots);
+
+        return 0 == form.amountMinor ? worthMinor : Math.min(worthMinor, form.amountMinor);
+    }
+
+    private static long worthAtBestPriceMinor(final Candidate candidate, final Side side, final int lots)
+    {
+        // An order in the book has that price, so one lot of it fits a long.
+        return PreTradeRisk.product(candidate.bestTicksAtOnce(side) * candidate.instrument.tickLotMinor(), lots);
+    }
+
+    /** What the order binds already is counted already, so only what the replace adds has to fit. */
+    RejectReason checkReplace(final Candidate candidate)
+    {
+        final OrderForm form = candidate.form;
+        final Instrument instrument = candidate.instrument;
+        final Order order = candidate.replaced;
+        final int lots = form.tradableLots();
+        final int openLots = lots - order.cumQty;
+        final int addedLots = openLots - order.boundLots;
+        final long heldTicks = order.heldTicks(candidate.priceTicks);
+        final long worthMinor = OpenOrders.notionalMinor(instrument, heldTicks, lots);
+        final boolean countsStop = !form.isPlain && venue.orders().countsStop(order.slot);
+        final long countedTicks = countsStop ? Math.max(heldTicks, countedStopTicks(form)) : heldTicks;
+        final long addedMinor = countedTicks * instrument.tickLotMinor() * openLots - order.boundMinor;
+        final boolean overflowsAtStop = countsStop && OpenOrders.notionalMinor(instrument, countedTicks, lots) < 0;
+        if (worthMinor < 0 || overflowsAtStop || !candidate.rows.hasRoomFor(addedMinor))
+        {
+            return RejectReason.NOTIONAL_OVERFLOW;
+        }
+        // No limit forbids less, and an order that only shrinks keeps its bound on fees.
+        candidate.lowersRisk = addedLots <= 0 && addedMinor <= 0 && lowersRisk(candidate, addedLots, addedMinor);
+        final boolean shrinks = candidate.isReduction || candidate.lowersRisk;
+        if (shrinks)
+        {
+            candidate.isWithinDayNotional = true;
+        }
+        else
+        {
+            final long wholeMinor = Math.max(worthMinor, wholeAfterReplaceMinor(candidate, countedTicks, openLots));
+            final RejectReason ofLimits = checkLimits(candidate, order.side(), lots, wholeMinor, addedLots, addedMinor);
+            if (NONE != ofLimits)
+            {
+                return ofLimits;
+            }
+        }
+
+        candidate.feeRate = shrinks ? order.feeRate : highestFeeRate(candidate);
+        final boolean isPaidFor = !order.isBuy() ? hasShares(candidate, Math.max(0, addedLots)) : hasCash(
+            candidate, OpenOrders.neededMinor(instrument, heldTicks, openLots, candidate.feeRate) - order.heldMinor);
+        if (!isPaidFor)
+        {
+            return RejectReason.INSUFFICIENT_BALANCE;
+        }
+        return form.isPlain ? NONE : checkExitAfterReplace(candidate, addedLots, addedMinor);
+    }
+
+    private static long countedStopTicks(final OrderForm form)
+    {
+        return form.countsStop() ? form.countedStopTicks : form.stopTicks;
+    }
+
+    // Of a replace that adds nothing: whether it takes something away, and brings the order no nearer to trading.
+    private boolean lowersRisk(final Candidate candidate, final int addedLots, final long addedMinor)
+    {
+        final Order order = candidate.replaced;
+        final long priceRise = candidate.priceTicks - order.priceTicks;
+        final boolean isNearer = order.isBuy() ? priceRise > 0 : priceRise < 0;
+        if (isNearer || 0 == addedLots && 0 == addedMinor || !venue.behaviour().has(Feature.FREE_REDUCTIONS))
+        {
+            return false;
+        }
+        final long stopRise = order.isPlain ? 0 : candidate.form.stopTicks - venue.orders().stopTicks(order.slot);
+
+        return OrderFlags.awaitsRise(order.flags) ? stopRise >= 0 : stopRise <= 0;
+    }
+
+    // For the cap: what has traded, and what the rest may trade for.
+    private long wholeAfterReplaceMinor(final Candidate candidate, final long countedTicks, final int openLots)
+    {
+        if (!venue.behaviour().has(Feature.ORDER_CAPS))
+        {
+            return 0;
+        }
+        final Order order = candidate.replaced;
+        final long countedMinor = countedTicks * candidate.instrument.tickLotMinor() * openLots;
+        final boolean maySellAtOnce = !order.isBuy() && Orders.PLACE_BOOK == order.place();
+        final long atOnceMinor = maySellAtOnce ? worthAtBestPriceMinor(candidate, Side.SELL, openLots) : 0;
+
+        return Exposures.sum(order.tradedMinor(), Math.max(countedMinor, atOnceMinor));
+    }
+
+    private RejectReason checkExitAfterReplace(final Candidate candidate, final int addedLots, final long addedMinor)
+    {
+        final Order order = candidate.replaced;
+        if (candidate.isReduction || !order.is(OrderFlags.RESERVES_EXIT))
+        {
+            return NONE;
+        }
+        exitReserve.of(order.slot);
+        return checkExit(candidate, order.cumQty, addedLots, addedMinor);
+    }
+
+    private RejectReason checkLimits(
+        final Candidate candidate, final Side side, final int lots, final long worthMinor, final int addedLots,
+        final long addedMinor)
+    {
+        final RejectReason reason = risk.checkLimits(candidate.rows, side, lots, worthMinor, addedLots, addedMinor);
+        candidate.isWithinDayNotional = risk.isWithinDayNotional();
+        // An order that a limit refuses needs no cash.
+        candidate.neededCashMinor = 0;
+        return reason;
+    }
+
+    private int highestFeeRate(final Candidate candidate)
+    {
+        return venue.fees().highestRate(candidate.rows.participantId, candidate.instrument.trading().feeClass);
+    }
+
+    private boolean hasShares(final Candidate candidate, final int lots)
+    {
+        candidate.neededBaseMinor = PreTradeRisk.product(lots, candidate.instrument.lotSize());
+        candidate.neededCashMinor = 0;
+        return candidate.neededBaseMinor <= ledger.available(candidate.rows.base);
+    }
+
+    private boolean hasCash(final Candidate candidate, final long cashMinor)
+    {
+        candidate.neededBaseMinor = 0;
+        candidate.neededCashMinor = cashMinor;
+        return cashMinor <= ledger.available(candidate.rows.quote);
+    }
+
+    // The entry of a bracket reserves what its exit will need, so both must fit together. The exit's prices are in
+    // exitReserve, and so is what it has reserved before a replace.
+    private RejectReason checkExit(
+        final Candidate candidate, final int tradedLots, final int addedLots, final long addedMinor)
+    {
+        final OrderRows rows = candidate.rows;
+        final int lots = candidate.form.tradableLots();
+        if (OpenOrders.notionalMinor(candidate.instrument, exitReserve.countedTicks, lots) < 0)
+        {
+            return RejectReason.NOTIONAL_OVERFLOW;
+        }
+        final long heldBeforeMinor = exitReserve.heldMinor();
+        final long countedBeforeMinor = exitReserve.countedMinor;
+        exitReserve.size(candidate.priceTicks, lots, tradedLots, candidate.feeRate);
+        // This is above 0 only if the entry sells, and its proceeds would not buy the shares back.
+        final long moreCashMinor = exitReserve.heldMinor() - heldBeforeMinor;
+        candidate.neededCashMinor += moreCashMinor;
+
+        final long bothMinor = Exposures.sum(addedMinor, exitReserve.countedMinor - countedBeforeMinor);
+        if (Long.MAX_VALUE == bothMinor || !rows.hasRoomFor(bothMinor))
+        {
+            return RejectReason.NOTIONAL_OVERFLOW;
+        }
+        if (!candidate.lowersRisk)
+        {
+            final long exitTicks =
+                venue.behaviour().has(Feature.STOP_ROOM) ? exitReserve.countedTicks : exitReserve.limitTicks;
+            final long exitMinor = candidate.instrument.notionalMinor(exitTicks, lots);
+            final RejectReason ofLimits = risk.checkLimitsWithExit(rows, lots, exitMinor, addedLots, bothMinor);
+            if (NONE != ofLimits)
+            {
+                return ofLimits;
+            }
+            candidate.isWithinDayNotional = risk.isWithinDayNotional();
+        }
+        return moreCashMinor <= ledger.available(rows.quote) ? NONE : RejectReason.INSUFFICIENT_BALANCE;
+    }
+
+    /**
+     * A market buy has no limit at which cash could be held, so this asks what it would cost in the book as that is
+     * now. A buy by amount that would spend the whole balance gets fewer lots, to leave room for its fee. Any other
+     * kind of order passes.
+     */
+    RejectReason checkMarketBuy(final Candidate candidate)
+    {
+        if (!candidate.isMarketBuyWithoutLimit())
+        {
+            return NONE;
+        }
+        final OrderForm form = candidate.form;
+        final OrderRows rows = candidate.rows;
+        final long cashMinor = ledger.available(rows.quote);
+        final int feeClass = candidate.instrument.trading().feeClass;
+        final int takerRate = venue.fees().rate(rows.participantId, feeClass, FeeSchedule.TAKER);
+        final int paidLots = fillCheck.lotsPaidFor(form, candidate.instrument, rows.accountId, takerRate, cashMinor);
+        final boolean isCutShort = paidLots < form.lots;
+        final boolean lacksAmount = form.amountMinor > cashMinor;
+
+        final boolean mayGetFewerLots = 0 != form.amountMinor && !candidate.mayFetchFunds;
+        final boolean isUnpaid = mayGetFewerLots ? 0 == paidLots || lacksAmount : isCutShort;
+        final boolean mustFillWhole =
+            TimeInForce.FOK == form.timeInForce && venue.behaviour().has(Feature.STRICT_ORDER_TERMS);
+        if (isUnpaid || isCutShort && mustFillWhole)
+        {
+            return RejectReason.INSUFFICIENT_BALANCE;
+        }
+        if (form.areFundsRequired && lacksAmount)
+        {
+            return RejectReason.INSUFFICIENT_BALANCE;
+        }
+        form.hasSpareLot &= paidLots == form.lots;
+        form.lots = paidLots;
+        return NONE;
+    }
+}

@@ -1,0 +1,2 @@
+/** General tables and lists, which know nothing of trading. */
+package io.gavel.engine.table;

@@ -1,0 +1,2 @@
+/** The intervals of candles, and where a day's candle ends. */
+package io.gavel.candle;

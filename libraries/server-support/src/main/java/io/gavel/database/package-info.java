@@ -1,0 +1,2 @@
+/** SQLite and PostgreSQL: connections, versions of tables, and helpers for SQL. */
+package io.gavel.database;

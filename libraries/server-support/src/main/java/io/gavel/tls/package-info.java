@@ -1,0 +1,2 @@
+/** Certificates, and the venue's own authority that signs them. */
+package io.gavel.tls;

@@ -1,0 +1,2 @@
+/** Reads what the nodes have recorded: the log, the events and the snapshots. */
+package io.gavel.ops.recorded;

@@ -1,0 +1,2 @@
+/** The commands that watch a running venue. */
+package io.gavel.ops.status;
