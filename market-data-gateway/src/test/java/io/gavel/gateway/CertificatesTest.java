@@ -18,7 +18,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -122,9 +121,8 @@ class CertificatesTest
 
     private Path pem(final String what, final byte[] der) throws IOException
     {
-        // As PowerShell saves what was pasted from a mail.
+        // As Notepad saves what was pasted from a mail.
         return Files.writeString(directory.resolve(what + ".pem"), "\uFEFF  -----BEGIN " + what + "----- \r\n\r\n" +
-            Base64.getMimeEncoder(64, new byte[]{'\r', '\n'}).encodeToString(der) + "\r\n-----END " + what + "-----",
-            StandardCharsets.UTF_16LE);
+            Base64.getMimeEncoder(64, new byte[]{'\r', '\n'}).encodeToString(der) + "\r\n-----END " + what + "-----");
     }
 }

@@ -214,7 +214,7 @@ class GavelTest
         final Path binary = Files.write(temporary.resolve("binary"), new byte[]{ (byte)0xff, (byte)0xfe, 0 });
         final Run run = Run.of("status", "--venue", binary.toString());
         assertEquals(2, run.status());
-        assertTrue(run.err().contains(binary + " line 1: expected text in UTF-16LE"), run.err());
+        assertTrue(run.err().contains(binary + ": it is no text in UTF-8"), run.err());
         Files.createDirectories(temporary.resolve(".gavel/venue.properties"));
         final Run pointed = Run.of("status");
         assertEquals(2, pointed.status());

@@ -12,8 +12,7 @@ import io.gavel.venue.ScramSha256;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -26,9 +25,8 @@ import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-/** A password file logs on however it was saved, whether the venue knows the clean password or the file's bytes. */
+/** A password is the first line of its file that is not empty, without a byte order mark. It is tried once. */
 class PasswordFilesTest
 {
     private static final String CLEAN = "s\u00E9same";
@@ -39,47 +37,29 @@ class PasswordFilesTest
     private final StringWriter err = new StringWriter();
     private int logons;
 
-    static Stream<Arguments> files()
-    {
-        return Stream.of(
-            arguments(CLEAN + "\r\n", "UTF-8", CLEAN, 1),
-            arguments("\r\n" + CLEAN + "\r\n", "UTF-8", CLEAN, 1),
-            arguments("\uFEFF" + CLEAN + "\r\n", "UTF-16LE", CLEAN, 1),
-            arguments(CLEAN, "windows-1252", CLEAN, 1),
-            arguments("\uFEFF" + CLEAN, "UTF-8", CLEAN, 2),
-            arguments("\uFEFF" + CLEAN + " \r\n", "UTF-8", CLEAN, 3),
-            arguments("\uFEFF" + CLEAN + " \r\n", "UTF-8", CLEAN + " ", 2),
-            // What an earlier release registered from the same file costs no refusal.
-            arguments("\uFEFF" + CLEAN + " \r\n", "UTF-8", "\uFEFF" + CLEAN + " ", 1),
-            arguments(CLEAN + "\t\n", "UTF-8", CLEAN + "\t", 1),
-            arguments("ab\n", "UTF-16LE", "a\0b\0", 1),
-            arguments(CLEAN + "\n\0", "UTF-8", CLEAN, 1));
-    }
-
     @ParameterizedTest
-    @MethodSource("files")
-    void shouldLogOn(final String text, final String charset, final String registered, final int tries)
-        throws IOException
+    @ValueSource(strings = {CLEAN, CLEAN + "\r\n", "\r\n" + CLEAN + "\r\n", "\uFEFF" + CLEAN + "\nmore\n"})
+    void shouldLogOn(final String text) throws IOException
     {
-        final Path file = Files.write(directory.resolve("password"), text.getBytes(charset));
+        final Path file = Files.writeString(directory.resolve("password"), text);
 
-        assertEquals(0, run(registered, file, "asset", "list"), err.toString());
-        assertEquals(tries, logons);
+        assertEquals(0, run(CLEAN, file, "asset", "list"), err.toString());
+        assertEquals(1, logons);
     }
 
     @Test
     void shouldRefuseAnotherPassword() throws IOException
     {
-        final Path file = Files.writeString(directory.resolve("password"), "\uFEFF" + CLEAN);
+        final Path file = Files.writeString(directory.resolve("password"), CLEAN + " ");
 
-        assertEquals(1, run("other", file, "asset", "list"));
-        assertEquals(2, logons);
+        assertEquals(1, run(CLEAN, file, "asset", "list"));
+        assertEquals(1, logons);
     }
 
     @Test
     void shouldKeepInAContextWhatTheVenueKnows() throws IOException
     {
-        final Path file = Files.writeString(directory.resolve("password"), "\uFEFF" + CLEAN + " \n");
+        final Path file = Files.writeString(directory.resolve("password"), "\uFEFF" + CLEAN + "\n");
 
         assertEquals(0, run(CLEAN, file, "context", "add", "mine"), err.toString());
         assertEquals(Map.of("operator", CLEAN),

@@ -14,8 +14,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -275,14 +273,9 @@ class ReportsTest extends SmallMarket
             "Account;Asset;Balance\n1;USD;98.999,%s\n1;ACME;10\n;;\n",
             "\"balance\",\"asset\",\"account\",\"desk\"\n\"98,999.%s\",\"usd\",\"1\",\"\"\n10.00,ACME,1,east\n"))
         {
-            for (final Charset charset : List.of(UTF_8, StandardCharsets.UTF_16))
-            {
-                final String text = UTF_8 == charset ? form : form.replace("\uFEFF", "");
-                assertEquals("\nreconciled: 2 balances, 0 breaks",
-                    against(text.formatted("50").getBytes(charset)), form);
-                assertEquals("1,alice,USD,98999.50,98999.51,0.01,2\nreconciled: 2 balances, 1 breaks",
-                    against(text.formatted("51").getBytes(charset)), form);
-            }
+            assertEquals("\nreconciled: 2 balances, 0 breaks", against(form.formatted("50").getBytes(UTF_8)), form);
+            assertEquals("1,alice,USD,98999.50,98999.51,0.01,2\nreconciled: 2 balances, 1 breaks",
+                against(form.formatted("51").getBytes(UTF_8)), form);
         }
     }
 

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * Reads every text that a person wrote. It may be UTF-8 or UTF-16, with or without a byte order mark, or Windows-1252.
- * Each line end becomes one line feed. Anything else fails with a {@link TextException}.
+ * Reads every text that a person wrote. It must be UTF-8, with or without a byte order mark. Each line end becomes
+ * one line feed. Anything else fails with a {@link TextException}.
  */
 public final class TextFile
 {
@@ -35,7 +35,7 @@ public final class TextFile
      */
     public static BufferedReader open(final InputStream in, final String name)
     {
-        return new BufferedReader(new TextDecoder(in, name));
+        return new BufferedReader(new Utf8Text(in, name));
     }
 
     /** Begins to read a file of any length. */

@@ -25,7 +25,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class TextFileTest
 {
-    private static final List<String> WESTERN = List.of("a", "Z", " ", "\t", "\n", "M\u00FCller", "\u20AC", "\u00E9a");
     private static final List<String> ANY = List.of("a", "\n", "\u00FC", "\u6771", "\uD83D\uDE00", "\u00C3\u00A9");
 
     @TempDir
@@ -37,13 +36,11 @@ class TextFileTest
         for (int seed = 0; seed < 1_000; seed++)
         {
             final Random random = new Random(seed);
-            final String charset = pick(random, List.of("UTF-8", "UTF-16LE", "UTF-16BE", "windows-1252"));
-            final boolean isUnicode = charset.startsWith("UTF");
-            final String text = "k" + text(random, isUnicode ? ANY : WESTERN, 0 == seed % 100 ? 50_000 : 30);
-            final String saved = (isUnicode && random.nextBoolean() ? "\uFEFF" : "") +
+            final String text = "k" + text(random, ANY, 0 == seed % 100 ? 50_000 : 30);
+            final String saved = (random.nextBoolean() ? "\uFEFF" : "") +
                 text.replace("\n", pick(random, List.of("\n", "\r\n", "\r")));
 
-            assertEquals(text, read(saved.getBytes(charset), 1 + random.nextInt(1 << random.nextInt(17))),
+            assertEquals(text, read(saved.getBytes(UTF_8), 1 + random.nextInt(1 << random.nextInt(17))),
                 "seed " + seed);
         }
     }
@@ -61,17 +58,11 @@ class TextFileTest
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "c3bc0a0afc   | f line 3: expected text in UTF-8, actual=the byte 0xFC",
-        "fc0d0ac3bc   | f line 2: this line is UTF-8, and an earlier part is not",
-        "610a81       | f line 2: expected text in windows-1252, actual=the byte 0x81",
-        "fffe610062   | f line 1: expected text in UTF-16LE, actual=the byte 0x62",
-        "61620a6300   | f line 2: expected text, actual=a zero byte",
-        "504b03040000 | f: expected text, actual=a workbook"})
-    void shouldNameTheLineOfWhatIsNoText(final String hex, final String message) throws IOException
+    // Windows-1252, UTF-16 with and without a byte order mark, and a workbook.
+    @CsvSource({"4dfc6c6c6572", "fffe61006200", "61006200", "504b03040000"})
+    void shouldRefuseWhatIsNoUtf8(final String hex) throws IOException
     {
-        final String outcome = outcome(HexFormat.of().parseHex(hex), 100);
-        assertTrue(outcome.startsWith(message), outcome);
+        assertEquals("f: it is no text in UTF-8: save it as UTF-8", outcome(HexFormat.of().parseHex(hex), 100));
     }
 
     @ParameterizedTest

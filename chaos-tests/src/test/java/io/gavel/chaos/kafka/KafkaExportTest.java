@@ -461,8 +461,7 @@ class KafkaExportTest
     {
         return "--client-properties=" + Files.writeString(directory.resolve(prefix + ".properties"), String.join("\r\n",
             "security.protocol=SASL_SSL", "sasl.mechanism=PLAIN", "sasl.jaas.config=" + LOGIN + login,
-            "ssl.truststore.location=" + directory.resolve("broker.p12"), "ssl.truststore.password=" + SECRET),
-            StandardCharsets.UTF_16);
+            "ssl.truststore.location=" + directory.resolve("broker.p12"), "ssl.truststore.password=" + SECRET));
     }
 
     private Ended command(final String... options)

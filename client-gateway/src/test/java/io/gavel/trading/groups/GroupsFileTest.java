@@ -47,7 +47,7 @@ class GroupsFileTest
     @Test
     void shouldGiveTheFirstGroupOfAParticipantHoweverTheFileWasSaved() throws IOException
     {
-        for (final byte[] bytes : List.of(TWO.getBytes(StandardCharsets.UTF_8), TWO.getBytes(StandardCharsets.UTF_16),
+        for (final byte[] bytes : List.of(TWO.getBytes(StandardCharsets.UTF_8),
             ("\uFEFF" + TWO.replace("\n", " \r\n").replace('\t', '\u00A0').strip()).getBytes(StandardCharsets.UTF_8)))
         {
             final GroupsFile file = read(bytes);

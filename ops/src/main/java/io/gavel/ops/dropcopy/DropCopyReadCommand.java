@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -60,10 +59,11 @@ public final class DropCopyReadCommand extends VenueCommand
         output.checkValue("--from", from, from == null || from >= 1, "1 or more");
         output.checkValue("--of", of, of == null || of >= 0, "0 or more");
         final String name = venue.participant(output);
-        final List<String> passwords = venue.passwordReadings(output, name);
+        final char[] password = venue.password(output, name);
         output.refuseIf(trust != null && !"wss".equals(url.getScheme()),
             "expected --trust together with a --url that begins with wss://");
-        try (DropCopyClient client = connect(name, passwords))
+        try (DropCopyClient client =
+            DropCopyClient.connect(url, name, password, trust == null ? null : Gateways.trusting(trust)))
         {
             client.read(from, of);
             follow(client);
@@ -78,24 +78,6 @@ public final class DropCopyReadCommand extends VenueCommand
                 (lastId == 0 ? "" : "; go on by --from " + (lastId + 1)), e);
         }
         return 0;
-    }
-
-    private DropCopyClient connect(final String name, final List<String> passwords)
-        throws IOException, InterruptedException
-    {
-        try
-        {
-            return DropCopyClient.connect(
-                url, name, passwords.get(0).toCharArray(), trust == null ? null : Gateways.trusting(trust));
-        }
-        catch (final IOException e)
-        {
-            if (passwords.size() == 1)
-            {
-                throw e;
-            }
-            return connect(name, passwords.subList(1, passwords.size()));
-        }
     }
 
     private void follow(final DropCopyClient client) throws IOException, InterruptedException

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -55,9 +56,8 @@ class CsvFileTest
                     .collect(Collectors.joining(separator)));
                 text.append(pick(random, "\n", "\n\n", "\n" + separator + "\n"));
             }
-            final String charset = pick(random, "UTF-8", "UTF-16", "windows-1252");
 
-            assertEquals(String.join(" ", expected), read(text.toString().replace("\n", end).getBytes(charset)),
+            assertEquals(String.join(" ", expected), read(text.toString().replace("\n", end).getBytes(UTF_8)),
                 "seed " + seed);
         }
     }

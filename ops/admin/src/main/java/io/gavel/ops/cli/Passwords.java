@@ -1,15 +1,11 @@
 package io.gavel.ops.cli;
 
-import io.gavel.client.GavelClient;
-import io.gavel.client.LogonRefusedException;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
 /** Finds the passwords with which a command logs on. A mixin of {@link VenueOptions}. */
 final class Passwords
@@ -18,7 +14,8 @@ final class Passwords
         description = "A file whose first line is the password (default: $GAVEL_PASSWORD, or the venue's file).")
     private Path passwordFile;
 
-    private final Map<String, List<String>> readingsByName = new ConcurrentHashMap<>();
+    // The file may be a pipe, which can be read once.
+    private final Map<String, String> byName = new ConcurrentHashMap<>();
     private final VenueOptions venue;
 
     Passwords(final VenueOptions venue)
@@ -43,53 +40,29 @@ final class Passwords
         return isGiven() || venue.venue(output).passwords().containsKey(name);
     }
 
-    /** See {@link VenueOptions#passwordReadings}. */
-    List<String> readings(final Output output, final String name) throws IOException
+    char[] of(final Output output, final String name) throws IOException
     {
-        if (!readingsByName.containsKey(name))
+        if (!byName.containsKey(name))
         {
-            readingsByName.put(name, given(output, name).readings());
+            byName.put(name, given(output, name));
         }
-        return readingsByName.get(name);
+        return byName.get(name).toCharArray();
     }
 
-    /** Logs on with each reading in turn, and from then on uses the one that the venue took. */
-    GavelClient tryEach(final Output output, final String name, final Function<char[], GavelClient> logon)
-        throws IOException
-    {
-        final List<String> readings = readings(output, name);
-        for (int i = 0; true; i++)
-        {
-            try
-            {
-                final GavelClient client = logon.apply(readings.get(i).toCharArray());
-                readingsByName.put(name, List.of(readings.get(i)));
-                return client;
-            }
-            catch (final LogonRefusedException e)
-            {
-                if (i == readings.size() - 1)
-                {
-                    throw e;
-                }
-            }
-        }
-    }
-
-    private SecretLine given(final Output output, final String name) throws IOException
+    private String given(final Output output, final String name) throws IOException
     {
         if (passwordFile != null)
         {
-            return Secrets.line(passwordFile);
+            return new String(Secrets.fromFile(passwordFile));
         }
         final String environment = System.getenv("GAVEL_PASSWORD");
         if (environment != null && !environment.isEmpty())
         {
-            return SecretLine.of(environment);
+            return environment;
         }
         final String known = venue.venue(output).passwords().get(name);
         output.refuseIf(known == null,
             "the password of " + name + " is not known: give --password-file or GAVEL_PASSWORD");
-        return SecretLine.of(known);
+        return known;
     }
 }

@@ -5,9 +5,9 @@ import io.gavel.text.TextException;
 import io.gavel.text.TextFile;
 import io.gavel.venue.ScramSha256;
 
+import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,13 +66,13 @@ public final class Secrets
      */
     public static char[] fromFile(final Path file)
     {
-        return line(file).text().toCharArray();
+        return read(file, () -> TextFile.open(file)).toCharArray();
     }
 
     /** A secret from a file, with the byte order mark that an earlier release took for a part of it. */
     public static String asWritten(final Path file)
     {
-        return line(file).asWritten();
+        return read(file, () -> Files.newBufferedReader(file));
     }
 
     /** A password that is about to be registered: from a file, or else as {@link #ask} gets it. */
@@ -92,7 +92,7 @@ public final class Secrets
         final Console console = System.console();
         if (console == null)
         {
-            return filled(SecretLine.read(System.in, "standard input"), "standard input").text().toCharArray();
+            return firstLine(TextFile.open(System.in, "standard input"), "standard input").toCharArray();
         }
         final char[] password = console.readPassword("Password for %s: ", whose);
         final char[] again = console.readPassword("Again: ");
@@ -107,11 +107,16 @@ public final class Secrets
         return password;
     }
 
-    static SecretLine line(final Path file)
+    private interface Opening
     {
-        try (InputStream in = Files.newInputStream(file))
+        BufferedReader open() throws IOException;
+    }
+
+    private static String read(final Path file, final Opening opening)
+    {
+        try (BufferedReader in = opening.open())
         {
-            return filled(SecretLine.read(in, file.toString()), file.toString());
+            return firstLine(in, file.toString());
         }
         catch (final IOException e)
         {
@@ -120,13 +125,16 @@ public final class Secrets
         }
     }
 
-    private static SecretLine filled(final SecretLine line, final String where)
+    private static String firstLine(final BufferedReader in, final String where) throws IOException
     {
-        if (line.text().isEmpty())
+        for (String line = in.readLine(); line != null; line = in.readLine())
         {
-            throw new CommandFailure("no password: the first line of " + where +
-                " is empty, and should be the password", Errors.WRONG_ARGUMENT, null);
+            if (!line.isEmpty())
+            {
+                return line;
+            }
         }
-        return line;
+        throw new CommandFailure("no password: the first line of " + where + " is empty, and should be the password",
+            Errors.WRONG_ARGUMENT, null);
     }
 }

@@ -3,7 +3,6 @@ package io.gavel.ops.cli;
 import io.gavel.client.AdminReport;
 import io.gavel.client.ExecutionListener;
 import io.gavel.client.GavelClient;
-import io.gavel.client.GavelException;
 import io.gavel.client.transport.Gateways;
 import io.gavel.ops.remote.VenueFile;
 import io.gavel.venue.ArchiveCredentials;
@@ -360,7 +359,7 @@ public final class VenueOptions
     public GavelClient connect(final Output output, final String name, final GavelClient.Context logon)
         throws IOException
     {
-        return passwords.tryEach(output, name, password -> connector.connect(logon.password(password)));
+        return connector.connect(logon.password(password(output, name)));
     }
 
     /** That of {@code --connection}, or else the given one. */
@@ -383,31 +382,10 @@ public final class VenueOptions
             .connectTimeout(Duration.ofSeconds(10));
     }
 
-    /**
-     * The password of a participant: of {@code --password-file}, the environment, or the venue's file. Where it has
-     * several {@link #passwordReadings}, a logon finds the one that the venue knows.
-     */
+    /** The password of a participant: of {@code --password-file}, the environment, or the venue's file. */
     public char[] password(final Output output, final String name) throws IOException
     {
-        if (passwordReadings(output, name).size() > 1)
-        {
-            try
-            {
-                connect(output, name, NO_LISTENER).close();
-            }
-            catch (final GavelException e)
-            {
-                output.progress("the password of " + name + " is taken with its byte order mark and spaces, as no " +
-                    "logon showed that they are no part of it: " + Errors.describe(e));
-            }
-        }
-        return passwordReadings(output, name).get(0).toCharArray();
-    }
-
-    /** The passwords to try in turn: as it is written, then without a byte order mark, then without spaces too. */
-    public List<String> passwordReadings(final Output output, final String name) throws IOException
-    {
-        return passwords.readings(output, name);
+        return passwords.of(output, name);
     }
 
     /**

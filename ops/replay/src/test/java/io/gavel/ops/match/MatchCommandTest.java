@@ -1,5 +1,6 @@
 package io.gavel.ops.match;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,8 +22,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class MatchCommandTest
@@ -49,14 +48,13 @@ class MatchCommandTest
         assertOnlyFiles("flow.csv", "reports.csv");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "windows-1252"})
-    void shouldMatchASpreadsheetsFlowAndKeepItsIdsText(final String charset) throws IOException
+    @Test
+    void shouldMatchASpreadsheetsFlowAndKeepItsIdsText() throws IOException
     {
         final Path reports = directory.resolve("reports.csv");
         final Path flow = Files.write(directory.resolve("flow.csv"), String.join("\r\n", "Monday;;;;;;;;",
             "Type;Seq;Symbol;Order ID;Side;Price;Quantity;TIF;Note", "new;1;A;=1+1; Buy ;1 000;5,00;day;mine",
-            "NEW;2;A;\"M\u00FCller, 2\";SELL;1000;5;IOC", ";;;;;;;;", "").getBytes(charset));
+            "NEW;2;A;\"M\u00FCller, 2\";SELL;1000;5;IOC", ";;;;;;;;", "").getBytes(UTF_8));
 
         assertEquals(0, run("--input", flow.toString(), "--output", reports.toString()), err.toString());
 
