@@ -33,7 +33,7 @@ class ReleasedNamesTest
         constant(GatewayContext.class, "KEYS").forEach(key -> list.add("gateway " + key));
         constant(Class.forName("io.gavel.ops.market.CalendarFile"), "FIELDS")
             .forEach(field -> list.add("calendar " + field));
-        scan(list, "venue", KEY, sources("ops/admin", "ops/venue/VenueFile.java"));
+        scan(list, "venue", KEY, sources("ops/admin", "ops/remote/VenueFile.java"));
         for (final Path reader : Stream.concat(
             Stream.of(LAUNCHER, sources("libraries/server-support", "monitoring"),
                 sources("libraries/server-support", "priority")),
