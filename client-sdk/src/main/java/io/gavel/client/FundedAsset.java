@@ -23,22 +23,6 @@ public record FundedAsset(
     Asset asset, FundingTerms terms, int unreconciledEpoch, BigDecimal withdrawnToday, BigDecimal creditedToday,
     int assetVersion, boolean awaitsStaff, boolean awaitsCustodian, boolean isAskerDue, int unheardCustodianId)
 {
-    /** As a venue of behaviour 12 has it. */
-    public FundedAsset(final Asset asset, final FundingTerms terms, final int unreconciledEpoch,
-        final BigDecimal withdrawnToday, final BigDecimal creditedToday, final int assetVersion,
-        final boolean awaitsStaff, final boolean awaitsCustodian, final boolean isAskerDue)
-    {
-        this(asset, terms, unreconciledEpoch, withdrawnToday, creditedToday, assetVersion, awaitsStaff, awaitsCustodian,
-            isAskerDue, 0);
-    }
-
-    /** As a venue before behaviour 12 has it. */
-    public FundedAsset(final Asset asset, final FundingTerms terms, final int unreconciledEpoch,
-        final BigDecimal withdrawnToday, final BigDecimal creditedToday)
-    {
-        this(asset, terms, unreconciledEpoch, withdrawnToday, creditedToday, 0, false, unreconciledEpoch != 0, false);
-    }
-
     /** Whether its withdrawals wait after a restore, or the asker has yet to reconcile. */
     public boolean isUnreconciled()
     {

@@ -29,15 +29,6 @@ public record ShardStatus(int shardId, long venueId, int epoch, long eventSeq, l
             volumeRollNs, rollsNs, List.of());
     }
 
-    /** Of a venue without fee tiers. */
-    public ShardStatus(final int shardId, final long venueId, final int epoch, final long eventSeq,
-        final long copyCursor, final boolean isRestored, final Move move, final int strayAssets,
-        final List<Long> sentSeqs, final List<Long> receivedSeqs)
-    {
-        this(shardId, venueId, epoch, eventSeq, copyCursor, isRestored, move, strayAssets, sentSeqs, receivedSeqs, 0,
-            List.of());
-    }
-
     /** Whether another shard has newer volumes for the fee tiers than this one has got from it. */
     public boolean lacksVolumesOf(final ShardStatus source)
     {

@@ -21,16 +21,6 @@ import java.util.Arrays;
 public record StaffLogon(int participantId, String name, Role role, LogonKind kind, boolean isDisabled,
     boolean needsPass, long factorId, int passes, int iterations, byte[] salt, byte[] keyStart, boolean isUnclaimed)
 {
-    /** A logon that is not unclaimed. */
-    @SuppressWarnings("checkstyle:ParameterNumber")
-    public StaffLogon(final int participantId, final String name, final Role role, final LogonKind kind,
-        final boolean isDisabled, final boolean needsPass, final long factorId, final int passes, final int iterations,
-        final byte[] salt, final byte[] keyStart)
-    {
-        this(participantId, name, role, kind, isDisabled, needsPass, factorId, passes, iterations, salt, keyStart,
-            false);
-    }
-
     /** Checks the password of a PERSON whom a console has found. The caller must slow guessing down. */
     public boolean hasPassword(final char[] password)
     {

@@ -51,13 +51,6 @@ public record Movement(long eventSeq, long timeNs, int participantId, long accou
         this(eventSeq, timeNs, participantId, accountId, kind, asset, amount, balance, otherId, epoch, null, null);
     }
 
-    /** At a venue that was never restored. */
-    public Movement(final long eventSeq, final long timeNs, final int participantId, final long accountId,
-        final Kind kind, final Asset asset, final BigDecimal amount, final BigDecimal balance, final long otherId)
-    {
-        this(eventSeq, timeNs, participantId, accountId, kind, asset, amount, balance, otherId, 0);
-    }
-
     @Override
     public long eventId()
     {

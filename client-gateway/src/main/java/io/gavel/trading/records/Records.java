@@ -129,14 +129,6 @@ public final class Records extends Projection<RecordsReader>
      * The same for records that have every ExecutionReport and nothing else, to be read by {@link Updates}. They have a
      * file of their own, so that no reader of orders meets a row that is of no order.
      */
-    public static Records launchReports(final Path directory, final int retentionDays,
-        final IntFunction<Listing> instruments, final BiFunction<Checkpoint, EventListener, Stream> streams)
-        throws IOException
-    {
-        return launchReports(directory, Retention.ofDays(retentionDays), instruments, streams);
-    }
-
-    /** The same with limits of age and size. */
     public static Records launchReports(final Path directory, final Retention retention,
         final IntFunction<Listing> instruments, final BiFunction<Checkpoint, EventListener, Stream> streams)
         throws IOException
@@ -175,13 +167,6 @@ public final class Records extends Projection<RecordsReader>
      *
      * @param url of JDBC, without a password.
      */
-    public static Records launch(final String url, final int retentionDays, final IntFunction<Listing> instruments,
-        final IntFunction<Asset> assets, final BiFunction<Checkpoint, EventListener, Stream> streams)
-    {
-        return launch(url, Retention.ofDays(retentionDays), instruments, assets, streams);
-    }
-
-    /** The same with limits of age and size. */
     public static Records launch(final String url, final Retention retention, final IntFunction<Listing> instruments,
         final IntFunction<Asset> assets, final BiFunction<Checkpoint, EventListener, Stream> streams)
     {

@@ -31,13 +31,6 @@ public final class Custody
     public record Restatement(Long accountId, String asset, BigDecimal amount, BigDecimal fee, String address,
         String tag, String clientId, PaymentStatus status, String reference, String trader, Integer assetVersion)
     {
-        /** Without a version. */
-        public Restatement(final Long accountId, final String asset, final BigDecimal amount, final BigDecimal fee,
-            final String address, final String tag, final String clientId, final PaymentStatus status,
-            final String reference, final String trader)
-        {
-            this(accountId, asset, amount, fee, address, tag, clientId, status, reference, trader, null);
-        }
     }
 
     /** A deposit as the custodian reports it. The trader and the version may be null. */
@@ -84,14 +77,6 @@ public final class Custody
             .thenApply(PaymentListing::page);
     }
 
-    /** The name of the trader whose account it must be may be null. */
-    public CompletableFuture<Payment> reportDeposit(final int custodianId, final String reference, final long accountId,
-        final String trader, final String symbol, final BigDecimal amount, final PaymentStatus status)
-    {
-        return reportDeposit(
-            custodianId, new DepositReport(reference, accountId, trader, symbol, amount, status, null));
-    }
-
     public CompletableFuture<Payment> reportDeposit(final int custodianId, final DepositReport own)
     {
         return book(custodianId, own.asset, own.assetVersion, (desk, asset) -> desk.ofTrader(own.trader)
@@ -114,12 +99,7 @@ public final class Custody
         return funding.change(custodianId, null, null, (desk, none) -> desk.take(paymentId));
     }
 
-    public CompletableFuture<Payment> complete(final int custodianId, final long paymentId, final String reference)
-    {
-        return complete(custodianId, paymentId, reference, 0);
-    }
-
-    /** The same with the asset's version at the time of the payment; 0 for none. */
+    /** The asset's version is that at the time of the payment; 0 for none. */
     public CompletableFuture<Payment> complete(
         final int custodianId, final long paymentId, final String reference, final int assetVersion)
     {

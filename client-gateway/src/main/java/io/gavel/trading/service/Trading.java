@@ -257,13 +257,7 @@ public final class Trading
             .thenApply(answer -> !answer.isRejected());
     }
 
-    /** Gives an open order new terms. It keeps the venue's id. */
-    public CompletableFuture<Execution> change(final int participantId, final OrderId id, final OrderChange change)
-    {
-        return change(participantId, id, change, deadline());
-    }
-
-    /** The same for a request that came earlier. Of the conventions, {@code STOP_MUST_WAIT} applies to a change. */
+    /** Gives an open order new terms. It keeps the venue's id. Of the conventions, {@code STOP_MUST_WAIT} applies. */
     public CompletableFuture<Execution> change(final int participantId, final OrderId id, final OrderChange change,
         final Instant deadline, final Convention... conventions)
     {

@@ -24,15 +24,6 @@ public record RestoreResult(
     String businessHash,
     OptionalInt shardId)
 {
-    /** Of a venue without shards. */
-    public RestoreResult(
-        final List<Path> directories, final long logPosition, final long leadershipTermId, final long snapshotPosition,
-        final long eventSeq, final long eventPosition, final String stateHash, final String businessHash)
-    {
-        this(directories, logPosition, leadershipTermId, snapshotPosition, eventSeq, eventPosition, stateHash,
-            businessHash, OptionalInt.empty());
-    }
-
     /** Copies the list. */
     public RestoreResult
     {

@@ -14,14 +14,4 @@ public final class EventStreamException extends RuntimeException
     {
         super(message);
     }
-
-    /**
-     * A failure that another exception told of.
-     *
-     * @param message that names both sides, and what to do.
-     */
-    public EventStreamException(final String message, final Throwable cause)
-    {
-        super(message, cause);
-    }
 }

@@ -61,12 +61,6 @@ public final class CredentialDirectory
         this(verifier, new NodeKeys(verifier, "", ""), new FollowerKeys(verifier, "", ""));
     }
 
-    /** The same, with the follower keys of the configuration. */
-    public CredentialDirectory(final ScramSha256.Verifier verifier, final FollowerKeys followerKeys)
-    {
-        this(verifier, new NodeKeys(verifier, "", ""), followerKeys);
-    }
-
     /** The same, with all keys of the configuration. */
     public CredentialDirectory(
         final ScramSha256.Verifier verifier, final NodeKeys nodeKeys, final FollowerKeys followerKeys)

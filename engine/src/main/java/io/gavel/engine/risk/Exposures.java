@@ -259,13 +259,10 @@ public final class Exposures extends RowTable
         }
     }
 
-    /** Whether {@link #copyTraded} has room. Rows without figures do not count, as no snapshot has them. */
-    public boolean canCopyTraded(final int instrumentId)
-    {
-        return canCopyTraded(instrumentId, 1);
-    }
-
-    /** The same where each row that has traded makes so many more. */
+    /**
+     * Whether {@link #copyTraded} has room, where each row that has traded makes so many more. Rows without figures do
+     * not count, as no snapshot has them.
+     */
     public boolean canCopyTraded(final int instrumentId, final int copies)
     {
         int needed = 0;

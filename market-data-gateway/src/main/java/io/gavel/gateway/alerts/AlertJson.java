@@ -46,13 +46,11 @@ public final class AlertJson
         return Json.object(json -> Json.objects(json, "alerts", alerts, alert -> fields(json, alert)));
     }
 
-    /** A list of triggers, and how far their webhooks have been told. */
-    public static String triggers(final List<Trigger> triggers)
-    {
-        return triggers(triggers, TriggerClock.nextNs());
-    }
-
-    /** @param readNs the {@link TriggerClock} before the list was read. */
+    /**
+     * A list of triggers, and how far their webhooks have been told.
+     *
+     * @param readNs the {@link TriggerClock} before the list was read.
+     */
     public static String triggers(final List<Trigger> triggers, final long readNs)
     {
         return Json.object(json ->

@@ -120,13 +120,6 @@ public final class History extends Projection<HistoryReader>
      *
      * @param url of JDBC, without a password.
      */
-    public static History launch(final String url, final int retentionDays,
-        final BiFunction<Checkpoint, EventListener, Stream> streams)
-    {
-        return launch(url, Retention.ofDays(retentionDays), streams);
-    }
-
-    /** The same with limits of age and size. */
     public static History launch(final String url, final Retention retention,
         final BiFunction<Checkpoint, EventListener, Stream> streams)
     {

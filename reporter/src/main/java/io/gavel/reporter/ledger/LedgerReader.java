@@ -29,7 +29,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongUnaryOperator;
-import java.util.function.ObjIntConsumer;
 
 /** Reads the ledger as of one commit, from any process. A failure is a {@link DatabaseException}. For one thread. */
 public final class LedgerReader implements LedgerView
@@ -304,13 +303,7 @@ public final class LedgerReader implements LedgerView
         entries.splits(consumer);
     }
 
-    /** Each payment as it stood before a day, with the id of the day of that change. Only shard 0 has payments. */
-    public void payments(final int endDayId, final ObjIntConsumer<PaymentState> consumer)
-    {
-        payments(new Range(1, endDayId), payment -> consumer.accept(payment.state(), payment.dayId()));
-    }
-
-    /** The same at the end of some days, with how each stood before them. */
+    /** Each payment at the end of some days, with how it stood before them. Only shard 0 has payments. */
     public void payments(final Range days, final Consumer<PaymentHistory> consumer)
     {
         new Payments(sql).read(days, this::betweenPages, consumer);

@@ -15,13 +15,6 @@ public record PaymentHistory(
     PaymentState state, int dayId, PaymentStatus earlierStatus, long firstEventSeq, int custodianId,
     Instruction instruction, int firstAssetId)
 {
-    /** One that has stayed in its asset. */
-    public PaymentHistory(final PaymentState state, final int dayId, final PaymentStatus earlierStatus,
-        final long firstEventSeq, final int custodianId, final Instruction instruction)
-    {
-        this(state, dayId, earlierStatus, firstEventSeq, custodianId, instruction, state.assetId());
-    }
-
     /** What the custodian is told of a withdrawal. A deposit's is empty. */
     public record Instruction(long feeMinor, String clientId, String address, String tag)
     {

@@ -354,7 +354,7 @@ public final class Selection
         checkKept(events(range(), listener, wantsNext));
     }
 
-    /** The same for one of the days. */
+    /** Every event of one of the days, whoever it is of: see {@link LedgerReader#events}. */
     public void events(final int dayId, final TypedEvents listener, final BooleanSupplier wantsNext)
     {
         checkKept(events(new LedgerReader.Range(dayId, dayId + 1), listener, wantsNext));
@@ -370,12 +370,6 @@ public final class Selection
     {
         return ALL == participantId ?
             ledger().events(some, listener) : ledger().events(some, participantId, listener, wantsNext);
-    }
-
-    /** Every event of the days, whoever it is of: see {@link LedgerReader#events}. */
-    public void events(final TypedEvents listener)
-    {
-        checkKept(ledger().events(range(), listener));
     }
 
     /** The same for one of the days. */

@@ -43,11 +43,6 @@ public final class Dealer implements AutoCloseable
     private final Set<String> toRefresh = ConcurrentHashMap.newKeySet();
     private final List<Thread> threads = new ArrayList<>();
 
-    public Dealer(final Database database, final BrokerSettings settings)
-    {
-        this(database, settings, Map.of());
-    }
-
     /** The parties are by the venues' names. */
     public Dealer(final Database database, final BrokerSettings settings, final Map<String, OrderParties> parties)
     {

@@ -111,13 +111,7 @@ public record GatewayPlan(Demand demand)
             16 * MIB, (long)((demand.tradesPerDay() * TRADE_ROW_BYTES + candles) * demand.keepDays()));
     }
 
-    /** The records of a client gateway that serves everybody, in SQLite. */
-    public long recordsBytes()
-    {
-        return recordsBytes(1);
-    }
-
-    /** The same of a gateway in one of some groups. */
+    /** The records of a client gateway in one of some groups, in SQLite. */
     public long recordsBytes(final int groups)
     {
         return JOURNAL_BYTES +
