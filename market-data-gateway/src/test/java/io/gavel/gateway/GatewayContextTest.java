@@ -137,7 +137,7 @@ class GatewayContextTest
             .endsWith(" is not a file"));
         final Path latin = Files.write(directory.resolve("latin.properties"), new byte[]{'a', '=', (byte)0x81});
         assertTrue(assertThrows(GatewayConfigurationException.class, () -> GatewayContext.load(latin)).getMessage()
-            .contains("latin.properties line 1: expected text"));
+            .contains("latin.properties: it is no text in UTF-8"));
     }
 
     @ParameterizedTest
