@@ -34,16 +34,22 @@ final class EarlierTries
     CompletableFuture<Optional<Placed>> ofEndedDay(final int participantId, final OrderRequest request)
     {
         return dayChange.isNear(link.logTimeNs(link.clock().instant()))
-            .thenCompose(isNear -> isNear ? newest(participantId, request) : completedFuture(Optional.empty()))
-            .thenCompose(found -> found.isEmpty() ? completedFuture(found) : link.self().thenApply(now ->
-                found.filter(first -> now.timeNs() - first.acceptance().timeNs() < DayChange.RETRY_NS)));
+            .thenCompose(isNear -> isNear ? newest(participantId, request, 0) : completedFuture(Optional.empty()))
+            .thenCompose(seen -> seen.isEmpty() ? completedFuture(seen) : recent(participantId, request));
     }
 
-    // It reads the records as they are, since a question for the newest event would wait for this very order. Who has
-    // cancelled an order knows that it was placed, so he means a new one.
-    private CompletableFuture<Optional<Placed>> newest(final int participantId, final OrderRequest request)
+    // The records may lack a cancel. Only this rare case asks the venue, by a question that waits for no order.
+    private CompletableFuture<Optional<Placed>> recent(final int participantId, final OrderRequest request)
     {
-        return records.askOwn(participantId, 0, link.patience().toNanos(), reader ->
+        return link.self().thenCompose(now -> newest(participantId, request, now.eventSeq()).thenApply(found ->
+            found.filter(first -> now.timeNs() - first.acceptance().timeNs() < DayChange.RETRY_NS)));
+    }
+
+    // Who has cancelled an order knows that it was placed, so he means a new one.
+    private CompletableFuture<Optional<Placed>> newest(
+        final int participantId, final OrderRequest request, final long eventSeq)
+    {
+        return records.askOwn(participantId, eventSeq, link.patience().toNanos(), reader ->
             reader.order(participantId, request.clOrdId).filter(order -> order.orderId() > 0 && !order.isWithdrawn())
             .flatMap(order -> repeatOf(reader, participantId, request, order, false)));
     }

@@ -27,7 +27,9 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,6 +39,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** An order that has traded comes again. Its sender must never be led to think that it has not. */
 @Timeout(120)
@@ -181,6 +184,20 @@ class RepeatedOrdersTest
 
         assertEquals(first, orderId(place(api, "a")));
         assertEquals(4, place(api, "b").status() / 100);
+    }
+
+    @Test
+    void shouldPlaceACancelledOrderAgainAtOnceNearTheDaysEnd()
+    {
+        final String order = "symbol=AAPLUSD&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=300&" +
+            "newClientOrderId=a&newOrderRespType=ACK";
+        final Set<String> orderIds = new HashSet<>();
+        advanceBehindRecords(Duration.ofSeconds(570));
+        for (int i = 0; i < 30; i++)
+        {
+            assertTrue(orderIds.add(orderId(rest.binance("POST", "order", order))));
+            DialectClient.ok(rest.v1("DELETE", "/v1/order?clOrdId=a", ""));
+        }
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.gavel.ops.Run;
 import io.gavel.ops.remote.VenueFile;
 import io.gavel.ops.remote.VenuePointer;
 import io.gavel.ops.venue.FreePorts;
+import io.gavel.ops.venue.VenueFolder;
 import io.gavel.reporter.Reporter;
 import io.gavel.sandbox.Sandbox;
 import io.gavel.sandbox.SandboxGateways;
@@ -196,7 +197,7 @@ class SamplesTest
         final Path secrets = Files.createDirectories(venue.resolve("secrets"));
         Files.writeString(secrets.resolve("alice.password"), PASSWORD);
         Files.writeString(secrets.resolve("bob.password"), PASSWORD);
-        Files.copy(VenueFile.class.getResourceAsStream("market.yaml"), venue.resolve("market.yaml"));
+        Files.copy(VenueFolder.class.getResourceAsStream("market.yaml"), venue.resolve("market.yaml"));
         Files.createDirectories(venue.resolve("data/fix"));
         new VenueFile("127.0.0.1:" + FreePorts.blocks(1), gateway, gateway,
             Map.of(VenueFile.OPERATOR, PASSWORD, "alice", PASSWORD, "bob", PASSWORD), "alice",
