@@ -41,11 +41,15 @@ public record DayStarts(long closedNs, long rolledNs, long nextRollNs)
         sql.update("UPDATE record_day SET closed_ns = ?", timeNs);
     }
 
-    /** The time of the roll was set: a second of the local day, or -1 for never. */
+    /**
+     * The time of the roll was set: a second of the local day, or -1 for never. In a zone that this JDK does not know,
+     * only the first roll tells of the next.
+     */
     static void onRollSet(final Statements sql, final long timeNs, final int secondOfDay, final String zone)
     {
         long nextRollNs = 0;
-        if (secondOfDay >= 0)
+        final boolean isZoneKnown = !zone.contains("/") || ZoneId.getAvailableZoneIds().contains(zone);
+        if (secondOfDay >= 0 && isZoneKnown)
         {
             final ZonedDateTime now = Instant.EPOCH.plusNanos(timeNs).atZone(ZoneId.of(zone));
             final ZonedDateTime today = now.with(LocalTime.ofSecondOfDay(secondOfDay));
