@@ -137,12 +137,24 @@ class FolderBackupTest
         Files.move(dir.resolve("backup"), dir.resolve("unmounted"));
 
         assertTrue(running.round().toString().contains("mount its disk"));
-        assertTrue(assertThrows(CommandFailure.class, () -> backup(dir.resolve("venue"), dir.resolve("backup")))
-            .getMessage().contains("mount its disk"));
+        final String refusal =
+            assertThrows(CommandFailure.class, () -> backup(dir.resolve("venue"), dir.resolve("backup"))).getMessage();
+        assertTrue(refusal.contains("mount its disk"));
         assertFalse(Files.exists(dir.resolve("backup")));
 
-        Files.delete(dir.resolve("venue/data/backup.id"));
+        Files.delete(Path.of(refusal.replaceFirst(".* delete ", "")));
         assertEquals(List.of(), backup(dir.resolve("venue"), dir.resolve("backup")).round());
+    }
+
+    @Test
+    void shouldBeginASecondBackupOfAFolderBesideTheFirst() throws Exception
+    {
+        ok("init ~/venue --nodes 1 --backup ~/backup");
+        final FolderBackup first = backup(dir.resolve("venue"), dir.resolve("backup"));
+        assertEquals(List.of(), first.round());
+
+        assertEquals(List.of(), backup(dir.resolve("venue"), dir.resolve("second")).round());
+        assertEquals(List.of(), first.round());
     }
 
     @Test

@@ -51,6 +51,8 @@ public final class FolderBackup
 
     private final VenueFolder folder;
     private final Path sealed;
+    // In the machine's data, once a copy in this directory has begun. A folder may have several backups.
+    private final Path begun;
     private final PublicKey key;
     private final LongSupplier nanoClock;
     private final Executor largeFiles;
@@ -89,6 +91,7 @@ public final class FolderBackup
         this.folder = new VenueFolder(folder.toAbsolutePath().normalize());
         this.nanoClock = nanoClock;
         sealed = backup.resolve(DIRECTORY);
+        begun = this.folder.data().resolve("backup-%08x.begun".formatted(pathOf(backup).hashCode()));
         if (!this.folder.exists() || !Files.exists(folder.resolve(BackupSetup.PUBLIC_KEY)))
         {
             throw new CommandFailure(
@@ -98,14 +101,18 @@ public final class FolderBackup
         requireOwnDisk();
     }
 
+    private static String pathOf(final Path directory)
+    {
+        return directory.toAbsolutePath().normalize().toString();
+    }
+
     // A mount point without its disk looks like any blank directory, and a copy there would be lost with the machine.
     private void requireOwnDisk()
     {
-        final Path own = folder.data().resolve(MACHINE_ID);
-        if (Files.exists(own) && !Files.exists(sealed.resolve(MACHINE_ID)))
+        if (Files.exists(begun) && !Files.exists(sealed.resolve(MACHINE_ID)))
         {
             throw new CommandFailure(sealed.getParent() + " lacks the backup that this machine has begun: mount its " +
-                "disk. To begin a new backup there, delete " + own);
+                "disk. To begin a new backup there, delete " + begun);
         }
     }
 
@@ -146,16 +153,23 @@ public final class FolderBackup
         requireOwnDisk();
         final Path own = Secrets.directory(folder.data()).resolve(MACHINE_ID);
         final Path stored = Secrets.directory(sealed).resolve(MACHINE_ID);
+        if (!Files.exists(own))
+        {
+            Secrets.write(own, Secrets.random());
+        }
         if (!Files.exists(stored))
         {
             copies.clear();
-            Secrets.write(stored, Secrets.random());
-            Secrets.write(own, Files.readString(stored));
+            Secrets.write(stored, Files.readString(own));
         }
-        if (!Files.exists(own) || Files.mismatch(own, stored) >= 0)
+        if (Files.mismatch(own, stored) >= 0)
         {
             throw new CommandFailure(sealed + " is of another machine, so nothing is sealed: take it over by " +
                 "./gavel recover, or move it away");
+        }
+        if (!Files.exists(begun))
+        {
+            Secrets.write(begun, pathOf(sealed.getParent()));
         }
     }
 
