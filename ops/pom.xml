@@ -13,7 +13,10 @@
   <properties>
     <!-- Its tests often wait for servers. -->
     <forkCount>3</forkCount>
-    <skipTests>${tests.skip.lane3}</skipTests>
+    <!-- Its tests take longer than any other lane's, so every lane has a part: see the profiles. -->
+    <skipTests>false</skipTests>
+    <tests.of.lane1>**/UpCommandTest.java</tests.of.lane1>
+    <tests.of.lane2>**/ops/shard/*Test.java,**/ops/members/*Test.java</tests.of.lane2>
     <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
   </properties>
 
@@ -155,4 +158,43 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>lane-1</id>
+      <activation>
+        <property>
+          <name>tests.fork</name>
+          <value>1</value>
+        </property>
+      </activation>
+      <properties>
+        <surefire.includes>${tests.of.lane1}</surefire.includes>
+      </properties>
+    </profile>
+    <profile>
+      <id>lane-2</id>
+      <activation>
+        <property>
+          <name>tests.fork</name>
+          <value>2</value>
+        </property>
+      </activation>
+      <properties>
+        <surefire.includes>${tests.of.lane2}</surefire.includes>
+      </properties>
+    </profile>
+    <profile>
+      <id>lane-3</id>
+      <activation>
+        <property>
+          <name>tests.fork</name>
+          <value>3</value>
+        </property>
+      </activation>
+      <properties>
+        <surefire.excludes>${tests.of.lane1},${tests.of.lane2},**/*$*</surefire.excludes>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -65,7 +65,8 @@ test_compiled()
 }
 
 # Tests one lane's modules, each in one JVM. The poms say which lane a module is in. The floating modules go to
-# the lane that has least to do in the tier.
+# the lane that has least to do in the tier. Lanes that share a module must not share Surefire's folder, which each
+# deletes at its end.
 test_lane()
 {
     local lane=$1 other skipped=() skips_floating=true status=0
@@ -74,7 +75,7 @@ test_lane()
     done
     [ "$lane" != "$SHORTEST_LANE" ] || skips_floating=false
     test_compiled "lane-$lane" -DforkCount=1 -Dtests.fork="$lane" -Dtests.skip.floating=$skips_floating \
-        "${ARGUMENTS[@]}" "${skipped[@]}" || status=1
+        -DtempDir="surefire-$lane" "${ARGUMENTS[@]}" "${skipped[@]}" || status=1
     say "lane $lane has ended"
     return $status
 }
