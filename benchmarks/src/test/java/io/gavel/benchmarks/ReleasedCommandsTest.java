@@ -13,11 +13,15 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.util.Set;
 
 /** Guards the whole command line. Only this module has every command on its class path. */
 @Tag("released")
 class ReleasedCommandsTest
 {
+    private static final Set<String> VENUE_OPTIONS =
+        Set.of("--venue", "--context", "--members", "--gateway", "--participant", "--password-file", "--connection");
+
     private final ReleasedList list = new ReleasedList("commands");
 
     @Test
@@ -32,11 +36,18 @@ class ReleasedCommandsTest
     private void addCommand(final String command, final CommandSpec spec)
     {
         list.add(command);
+        if (spec.optionsMap().keySet().containsAll(VENUE_OPTIONS))
+        {
+            list.add(command + " [venue options]");
+        }
         for (final OptionSpec option : spec.options())
         {
             for (final String flag : option.names())
             {
-                addArgument(command, flag, option, option.arity().max() == 0 ? "switch" : "value");
+                if (!isSharedWithOtherCommands(spec, flag))
+                {
+                    addArgument(command, flag, option, option.arity().max() == 0 ? "switch" : "value");
+                }
             }
         }
         for (final PositionalParamSpec positional : spec.positionalParameters())
@@ -44,6 +55,13 @@ class ReleasedCommandsTest
             addArgument(command, "#" + positional.index().min(), positional, positional.paramLabel());
         }
         spec.subcommands().forEach((name, below) -> addCommand(command + " " + name, below.getCommandSpec()));
+    }
+
+    private static boolean isSharedWithOtherCommands(final CommandSpec spec, final String flag)
+    {
+        final OptionSpec option = spec.findOption(flag);
+        return option.usageHelp() && spec.parent() != null ||
+            VENUE_OPTIONS.contains(flag) && !option.required() && spec.optionsMap().keySet().containsAll(VENUE_OPTIONS);
     }
 
     private void addArgument(final String command, final String name, final ArgSpec argument, final String detail)

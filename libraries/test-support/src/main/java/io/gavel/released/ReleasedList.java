@@ -26,7 +26,7 @@ public final class ReleasedList
     private final Path file;
     private final boolean isAppending;
 
-    /** The list of this name in the module under test. {@code -Dreleased.append} writes the additions to it. */
+    /** The list of this name in the module under test. {@code -Dreleased.append} writes what the user docs show. */
     public ReleasedList(final String name)
     {
         this(Path.of("src/test/resources/released", name + ".txt"), Boolean.getBoolean("released.append"));
@@ -74,7 +74,9 @@ public final class ReleasedList
         if (isAppending)
         {
             released.forEach((name, detail) -> present.replace(name, "", detail));
-            Files.write(file, present.entrySet().stream().map(ReleasedList::line).toList());
+            final String name = file.getFileName().toString().replace(".txt", "");
+            final List<String> lines = present.entrySet().stream().map(ReleasedList::line).toList();
+            Files.write(file, UserDocs.around(file).shown(name, lines));
         }
         else if (released.isEmpty())
         {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -40,16 +41,32 @@ class ReleasedListTest
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void shouldPassAdditionsAndWriteThemOnlyWhenAsked(final boolean isAppending) throws IOException
+    void shouldPassAdditionsAndWriteTheShownOnesOnlyWhenAsked(final boolean isAppending) throws IOException
     {
-        final Path file = Files.write(dir.resolve("list"), RELEASED);
+        Files.createDirectories(dir.resolve("docs/internals"));
+        Files.writeString(dir.resolve("README.md"), "halt, price");
+        Files.writeString(dir.resolve("docs/index.md"), "side, bust");
+        Files.writeString(dir.resolve("docs/internals/testing.md"), "hidden");
+        final Path file = Files.write(dir.resolve("commands.txt"), RELEASED);
         final ReleasedList list = new ReleasedList(file, isAppending);
-        List.of("halt", "price", "side", "bust").forEach(list::add);
+        List.of("halt", "price", "side", "bust", "hidden").forEach(list::add);
         list.addRequirement("bust", "--why");
         list.check();
 
         assertEquals(isAppending ? List.of("bust", "bust requires --why", "halt", "price = string", "side") : RELEASED,
             Files.readAllLines(file));
+    }
+
+    @Test
+    void shouldPromiseOnlyTheJavaThatTheDocsShowOrLeadTo()
+    {
+        final List<String> shown = List.of("Client = class", "Client.place(Order) = Report", "Order = class",
+            "Report is a Record", "Report.side() = io.gavel.Side", "io.gavel.Side.BUY = enum constant");
+        final List<String> others =
+            List.of("Client new(int)", "Client.tune(Knob) = void", "Knob = class", "Order.encode() = void");
+
+        assertEquals(shown, new UserDocs("A `Client` has no Knob to tune.\n```java\nclient.place(order);\n```")
+            .shown("sdk", Stream.concat(shown.stream(), others.stream()).toList()));
     }
 
     @Test

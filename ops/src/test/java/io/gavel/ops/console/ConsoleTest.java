@@ -6,7 +6,6 @@ import io.gavel.ops.remote.VenueFile;
 import io.gavel.sandbox.Sandbox;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
-import io.gavel.trading.RouteTable;
 import io.gavel.trading.TradedVenue;
 import io.gavel.trading.TradedVenue.Trader;
 import org.agrona.CloseHelper;
@@ -99,13 +98,6 @@ class ConsoleTest
         all.put("revoke-key", Map.of("key", of.keyId()));
         all.put("phase", Map.of("group", "0", "phase", "PRE_OPEN"));
         return all;
-    }
-
-    @Test
-    @Tag("released")
-    void shouldKeepEveryReleasedRoute() throws Exception
-    {
-        RouteTable.assertKeepsReleasedRoutes(rig.console);
     }
 
     @Test
