@@ -464,7 +464,10 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
 
     private void onOutage(final Request request, final OutOfReachException outage)
     {
-        if (outage.mayBeDone() || request.isInDoubt() && !request.isMass())
+        // An engine resends without its application's knowledge, so nobody would repeat a request that it has resent.
+        final boolean isResentByEngine = request.isRepeat() && !request.isPossResend();
+        final boolean mayHaveAnEarlierTry = !request.isMass() && (request.isInDoubt() || isResentByEngine);
+        if (outage.mayBeDone() || mayHaveAnEarlierTry)
         {
             parked.add(new Parked(new Request(request.id(), request.message(), true), outage));
             link.send(Reports.news("An answer is delayed",

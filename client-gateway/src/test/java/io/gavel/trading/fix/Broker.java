@@ -11,6 +11,8 @@ import quickfix.Session;
 import quickfix.SessionID;
 import quickfix.SessionSettings;
 import quickfix.SocketInitiator;
+import quickfix.field.OrigSendingTime;
+import quickfix.field.PossDupFlag;
 import quickfix.field.RefSeqNum;
 
 import java.io.IOException;
@@ -37,6 +39,7 @@ final class Broker extends ApplicationAdapter implements AutoCloseable
     private final BlockingQueue<Message> received = new LinkedBlockingQueue<>();
     private Initiator initiator;
     private volatile String logonFields;
+    private boolean isResending;
 
     Broker(final FixVersion version, final String compId) throws IOException
     {
@@ -142,6 +145,25 @@ final class Broker extends ApplicationAdapter implements AutoCloseable
     {
         assertTrue(Session.lookupSession(id).send(message));
         return this;
+    }
+
+    /** As the engine does for a message that the gateway has missed. Its send would take the marks off. */
+    Broker resend(final String fields)
+    {
+        isResending = true;
+        send(fields);
+        isResending = false;
+        return this;
+    }
+
+    @Override
+    public void toApp(final Message message, final SessionID session)
+    {
+        if (isResending)
+        {
+            message.getHeader().setBoolean(PossDupFlag.FIELD, true);
+            message.getHeader().setString(OrigSendingTime.FIELD, inSeconds(-1));
+        }
     }
 
     /** The next messages must have these fields. Returns the last. */

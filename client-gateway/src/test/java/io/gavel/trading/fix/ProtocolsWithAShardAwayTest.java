@@ -51,11 +51,11 @@ class ProtocolsWithAShardAwayTest extends TwoTradersOnANode
                 refuseByRest();
                 retryAt(elsewhere);
                 broker.drop();
-                broker.logOn(acceptor.port(), key).expect("35=B", "35=B");
+                broker.logOn(acceptor.port(), key).expect("35=B", "35=B", "35=B");
                 broker.send("35=D|11=third|55=BTC/USD|44=1").expect("11=third|150=0");
 
                 venue.cluster(1).startAll();
-                broker.expect("11=cancel|41=rests|150=4", "11=sent|150=0");
+                broker.expect("11=cancel|41=rests|150=4", "11=sent|150=0", "11=held|150=0");
                 String type = "";
                 while (!"account".equals(type))
                 {
@@ -95,6 +95,8 @@ class ProtocolsWithAShardAwayTest extends TwoTradersOnANode
         broker.send("35=F|11=early|41=sent|54=2").expect("35=9|11=early|39=A");
         broker.send("35=H|11=sent|54=2|55=AAPL").expect("35=j|380=4");
         broker.send("35=D|11=resent|44=1|97=Y").expect("35=j|380=4");
+        // The engine resends by itself, so its application knows of no earlier try, and would not repeat the order.
+        broker.resend("35=D|11=held|54=2|44=500").expect("35=B");
         broker.send("35=q|11=mass|530=1|55=AAPL").expect("35=r|531=0");
         broker.send("35=AF|584=all|585=1|55=BTC/USD").expect("11=second|150=I");
         broker.send("35=F|11=gone|41=second|55=BTC/USD").expect("11=gone|150=4");
