@@ -10,7 +10,7 @@ import io.aeron.logbuffer.Header;
 import io.gavel.cluster.events.EventPublisher;
 import io.gavel.cluster.logon.OpenSessions;
 import io.gavel.cluster.logon.VenueAuthenticator;
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.session.CommandBatch;
 import io.gavel.venue.EventStream;
 import org.agrona.CloseHelper;

@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.gateway.book.CorporateActions.Range;
 import io.gavel.gateway.book.DayStatistics;
 import io.gavel.gateway.book.Market;

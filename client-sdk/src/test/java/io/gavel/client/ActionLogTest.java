@@ -4,7 +4,7 @@ import io.gavel.client.CorporateActionDesk.Payment;
 import io.gavel.client.query.InstrumentCache;
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.QueryDesk;
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.mutation.MutationCheck;
 import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.RejectReason;

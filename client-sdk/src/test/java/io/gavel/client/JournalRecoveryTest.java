@@ -13,7 +13,7 @@ import io.gavel.client.journal.JournalHeader;
 import io.gavel.client.journal.SessionJournal;
 import io.gavel.client.session.ClientSettings;
 import io.gavel.client.transport.Message;
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.OrderCancelRequestEncoder;
 import io.gavel.schema.RejectReason;

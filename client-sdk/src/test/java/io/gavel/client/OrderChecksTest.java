@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import java.math.BigDecimal;

@@ -11,7 +11,7 @@ import io.gavel.client.query.QueryDesk;
 import io.gavel.client.session.CommandFlow;
 import io.gavel.client.session.ResumeClock;
 import io.gavel.client.session.SessionState;
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.NewOrderSingleDecoder;

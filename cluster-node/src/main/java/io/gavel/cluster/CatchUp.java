@@ -8,7 +8,7 @@ import io.aeron.cluster.service.RecoveryState;
 import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.StartCheck;
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 import org.agrona.concurrent.status.CountersReader;
 
 /**

@@ -34,7 +34,7 @@ import io.gavel.cluster.storage.StartCheck;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.cluster.upgrade.Readiness;
 import io.gavel.cluster.warmup.WarmUp;
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.monitoring.MonitorServer;
 import io.gavel.process.Startup;
 import io.gavel.process.Threads;

@@ -16,7 +16,7 @@ import io.gavel.cluster.metrics.CommandTimes;
 import io.gavel.cluster.metrics.SlowCommands;
 import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.engine.Exchange;
-import io.gavel.engine.Lineage;
+import io.gavel.engine.id.Lineage;
 import io.gavel.engine.session.CommandBatch;
 import io.gavel.venue.Epochs;
 import org.agrona.CloseHelper;

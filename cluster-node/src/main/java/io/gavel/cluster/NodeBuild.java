@@ -1,7 +1,7 @@
 package io.gavel.cluster;
 
-import io.gavel.engine.Behaviour;
-import io.gavel.engine.Lineage;
+import io.gavel.engine.id.Lineage;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.format.Sha256;
 import io.gavel.format.UncheckedIo;
 import io.gavel.schema.NewOrderSingleDecoder;

@@ -3,10 +3,10 @@ package io.gavel.cluster;
 import com.sun.management.OperatingSystemMXBean;
 import io.gavel.cluster.config.NodeHeap;
 import io.gavel.cluster.throttle.DiskRoom;
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.capacity.NodeNotice;
+import io.gavel.engine.rule.Behaviour;
 import org.agrona.DirectBuffer;
 
 import java.lang.management.ManagementFactory;

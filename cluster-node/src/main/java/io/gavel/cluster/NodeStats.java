@@ -14,7 +14,7 @@ import io.gavel.cluster.metrics.ShardFigures;
 import io.gavel.cluster.metrics.TableUse;
 import io.gavel.cluster.throttle.Budgets;
 import io.gavel.cluster.warmup.WarmUp;
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;

@@ -1,6 +1,6 @@
 package io.gavel.cluster;
 
-import io.gavel.engine.SnapshotOutput;
+import io.gavel.engine.snapshot.SnapshotOutput;
 import io.gavel.format.DiskPace;
 import io.gavel.format.UncheckedIo;
 import org.agrona.DirectBuffer;

@@ -1,6 +1,6 @@
 package io.gavel.cluster;
 
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.schema.RejectReason;
 import org.awaitility.Awaitility;

@@ -1,7 +1,7 @@
 package io.gavel.cluster;
 
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.Exchange;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.schema.NewOrderSingleDecoder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

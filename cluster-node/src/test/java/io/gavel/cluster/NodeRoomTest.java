@@ -1,10 +1,10 @@
 package io.gavel.cluster;
 
 import io.gavel.cluster.config.NodeHeap;
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.capacity.Capacity;
+import io.gavel.engine.rule.Behaviour;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 

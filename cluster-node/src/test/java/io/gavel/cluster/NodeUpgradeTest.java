@@ -4,7 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
 import io.gavel.cluster.config.NodeSetting;
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.venue.ConsumerCalls;
 import io.gavel.venue.EventStream;
 import org.junit.jupiter.api.Tag;

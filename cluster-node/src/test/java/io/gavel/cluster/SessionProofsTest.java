@@ -3,7 +3,7 @@ package io.gavel.cluster;
 import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.security.AuthenticationException;
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.proof.IngressPublisher;
 import io.gavel.proof.PasswordLogon;
 import io.gavel.proof.SessionKeys;

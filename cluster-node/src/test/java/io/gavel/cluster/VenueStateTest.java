@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.cluster.logon.CredentialDirectory;
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
-import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.schema.AddParticipantEncoder;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.ResumeEncoder;

@@ -2,6 +2,7 @@ package io.gavel.engine;
 
 import io.gavel.cluster.metrics.TableUse;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.rule.Limits;
 import io.gavel.venue.Feature;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,8 @@
 package io.gavel.engine;
 
+import io.gavel.engine.participant.ParticipantCredential;
 import io.gavel.engine.session.MessageGroup;
+import io.gavel.engine.timer.TimerListener;
 import io.gavel.schema.RejectReason;
 import org.agrona.DirectBuffer;
 
@@ -9,7 +11,7 @@ import org.agrona.DirectBuffer;
  * out. The calls of one entry come in this order: its event batches, each followed by the reports in it that belong
  * to a session. Buffers are readable during the call only.
  */
-public interface EngineOutput
+public interface EngineOutput extends TimerListener
 {
     /** Nobody listens. */
     EngineOutput NONE = new EngineOutput()
@@ -23,15 +25,6 @@ public interface EngineOutput
 
     /** One message for a session: a report (a copy of its event), or an answer of the order entry schema. */
     default void onSessionMessage(long sessionId, DirectBuffer buffer, int offset, int length)
-    {
-    }
-
-    /**
-     * {@link Exchange#onTimer(long, long)} is to be called with the id at or after the deadline, which is log time.
-     *
-     * @param timerId &gt; 0, never used before.
-     */
-    default void onTimerWanted(long timerId, long deadlineNs)
     {
     }
 
@@ -57,11 +50,6 @@ public interface EngineOutput
 
     /** The state is to be hashed as it is during this call, for the command whose report will have this number. */
     default void onHashWanted(final long eventSeq)
-    {
-    }
-
-    /** A timer that was asked for is not wanted any more. It may come all the same. */
-    default void onTimerUnwanted(long timerId)
     {
     }
 

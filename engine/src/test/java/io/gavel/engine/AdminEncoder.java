@@ -1,6 +1,7 @@
 package io.gavel.engine;
 
 import io.gavel.engine.risk.LimitTable;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.ActivateBehaviourEncoder;
 import io.gavel.schema.AddApiKeyEncoder;

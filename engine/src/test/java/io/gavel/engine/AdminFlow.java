@@ -2,6 +2,7 @@ package io.gavel.engine;
 
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.risk.LimitTable;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.Role;

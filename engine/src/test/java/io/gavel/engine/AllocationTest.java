@@ -2,6 +2,7 @@ package io.gavel.engine;
 
 import com.sun.management.ThreadMXBean;
 import io.gavel.engine.participant.ClOrdIdHistory;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.Role;

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.UnknownBehaviour;
 import io.gavel.schema.SnapshotHeaderDecoder;
 import java.util.ArrayList;
 import java.util.List;

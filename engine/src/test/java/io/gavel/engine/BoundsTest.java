@@ -1,7 +1,10 @@
 package io.gavel.engine;
 
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.participant.ClOrdIdHistory;
 import io.gavel.engine.query.Queries;
+import io.gavel.engine.rule.Limits;
+import io.gavel.engine.timer.Timers;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;

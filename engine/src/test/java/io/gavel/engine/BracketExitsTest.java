@@ -2,6 +2,8 @@ package io.gavel.engine;
 
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.NodeNotice;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdType;

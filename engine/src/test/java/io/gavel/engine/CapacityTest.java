@@ -3,6 +3,7 @@ package io.gavel.engine;
 import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.process.Jvm;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.RejectReason;

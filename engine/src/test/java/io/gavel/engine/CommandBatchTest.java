@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.session.CommandBatch;
 import io.gavel.schema.Side;
 import org.agrona.DirectBuffer;

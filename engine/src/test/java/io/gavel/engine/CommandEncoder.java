@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.schema.AccountListQueryEncoder;
 import io.gavel.schema.AccountQueryEncoder;
 import io.gavel.schema.AccountStatus;

@@ -1,6 +1,8 @@
 package io.gavel.engine;
 
 import io.gavel.engine.order.MassCancels;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.timer.Timers;
 import io.gavel.schema.*;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.MutableDirectBuffer;

@@ -2,8 +2,11 @@ package io.gavel.engine;
 
 import com.sun.management.ThreadMXBean;
 import io.gavel.engine.participant.FirstIds;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.engine.table.ArrayCopier;
+import io.gavel.engine.table.SaltedHash;
 import io.gavel.engine.trade.TradeHistory;
 import io.gavel.schema.*;
 import io.gavel.venue.SchemaVersion;

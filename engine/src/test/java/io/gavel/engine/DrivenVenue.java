@@ -3,6 +3,8 @@ package io.gavel.engine;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.order.Orders;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.timer.Timers;
 import io.gavel.reference.ReferenceAuction;
 import io.gavel.reference.ReferenceVenue;
 import io.gavel.reference.VenueCommand;

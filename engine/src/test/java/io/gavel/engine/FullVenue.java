@@ -2,6 +2,9 @@ package io.gavel.engine;
 
 import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.rule.Limits;
+import io.gavel.engine.snapshot.SnapshotOutput;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -6,6 +6,7 @@ import io.gavel.engine.account.Payment;
 import io.gavel.engine.account.Payments;
 import io.gavel.engine.funding.Doubts;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.*;
 import io.gavel.venue.Feature;

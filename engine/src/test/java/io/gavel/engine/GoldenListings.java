@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.schema.ActionLogQueryEncoder;
 import io.gavel.schema.CorporateActionQueryEncoder;
 import io.gavel.schema.CorrectTradeEncoder;

@@ -1,6 +1,9 @@
 package io.gavel.engine;
 
 import io.gavel.engine.funding.Forgetting;
+import io.gavel.engine.participant.ParticipantCredential;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.snapshot.SnapshotOutput;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.OrdType;

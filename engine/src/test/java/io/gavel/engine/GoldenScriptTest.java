@@ -3,6 +3,7 @@ package io.gavel.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.venue.EventStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,7 @@
 package io.gavel.engine;
 
+import io.gavel.engine.id.ClOrdId;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.mutation.MutationCheck;
 import io.gavel.schema.AccountListQueryDecoder;
 import io.gavel.schema.AccountQueryDecoder;

@@ -1,6 +1,8 @@
 package io.gavel.engine;
 
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.id.Lineage;
+import io.gavel.engine.rule.Limits;
 import org.junit.jupiter.api.Test;
 
 import java.util.Random;

@@ -3,6 +3,9 @@ package io.gavel.engine;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.id.Lineage;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.RejectReason;
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,7 @@ package io.gavel.engine;
 
 import io.gavel.engine.account.Payments;
 import io.gavel.engine.funding.Forgetting;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.PaymentReplyDecoder;

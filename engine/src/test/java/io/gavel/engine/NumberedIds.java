@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.id.ClOrdId;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Client order ids for tests that count their orders: every third is as long as an id may be. */

@@ -3,8 +3,11 @@ package io.gavel.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.engine.participant.ParticipantCredential;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.Session;
+import io.gavel.engine.timer.Timers;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.ConnectionTimedOutDecoder;
 import io.gavel.schema.MessageHeaderDecoder;

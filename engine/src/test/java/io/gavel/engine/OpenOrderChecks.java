@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.fee.FeeSchedule;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.instrument.WatchedOrders;
 import io.gavel.engine.order.OpenOrders;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.risk.Exposures;
+import io.gavel.engine.timer.Timers;
 import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;

@@ -5,6 +5,7 @@ import io.gavel.engine.OrderPromise.Term;
 import io.gavel.engine.OrderPromise.Type;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.book.OrderPool;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.OrdStatus;

@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.QueryRejectDecoder;
 import io.gavel.schema.RejectReason;

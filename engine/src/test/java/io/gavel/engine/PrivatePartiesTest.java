@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.schema.ExecutionReportDecoder;
 import org.junit.jupiter.api.Test;
 

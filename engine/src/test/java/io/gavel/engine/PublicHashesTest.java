@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.gavel.engine.participant.StaffLogons;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.timer.Timers;
 import io.gavel.schema.AddApiKeyEncoder;
 import io.gavel.schema.AddParticipantEncoder;
 import io.gavel.schema.MessageHeaderEncoder;

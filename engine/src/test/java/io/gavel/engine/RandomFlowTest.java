@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.schema.AssetRenamedDecoder;
 import io.gavel.schema.BehaviourActivatedDecoder;

@@ -1,5 +1,9 @@
 package io.gavel.engine;
 
+import io.gavel.engine.participant.ParticipantCredential;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.snapshot.SnapshotOutput;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.venue.EventStream;
 import java.io.ByteArrayOutputStream;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.LongUnaryOperator;
+import io.gavel.engine.table.SaltedHash;
 import org.junit.jupiter.api.Test;
 
 class SaltedHashTest

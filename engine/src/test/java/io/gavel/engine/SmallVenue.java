@@ -1,6 +1,7 @@
 package io.gavel.engine;
 
 import io.gavel.engine.capacity.NodeNotice;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.MessageHeaderDecoder;

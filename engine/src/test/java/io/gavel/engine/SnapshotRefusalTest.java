@@ -1,5 +1,7 @@
 package io.gavel.engine;
 
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.SnapshotVenueDecoder;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.engine.order.MassCancels;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.OrdType;

@@ -1,6 +1,8 @@
 package io.gavel.engine;
 
 import io.gavel.engine.capacity.NodeNotice;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.session.MessageGroup;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.MessageHeaderEncoder;

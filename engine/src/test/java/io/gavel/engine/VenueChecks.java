@@ -7,6 +7,7 @@ import io.gavel.engine.account.Ledger;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.risk.LimitTable;
+import io.gavel.engine.timer.Timers;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.AuctionExecutedDecoder;
 import io.gavel.schema.BalanceAdjustedDecoder;

@@ -2,7 +2,9 @@ package io.gavel.engine;
 
 import io.gavel.engine.account.ActionLog;
 import io.gavel.engine.capacity.NodeNotice;
+import io.gavel.engine.id.Lineage;
 import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.session.CommandBatch;
 import io.gavel.schema.ActionLogQueryEncoder;
 import io.gavel.schema.CalendarQueryEncoder;

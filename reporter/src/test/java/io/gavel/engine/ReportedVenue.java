@@ -1,7 +1,9 @@
 package io.gavel.engine;
 
 import io.gavel.client.transport.Message;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.table.RowTable;
+import io.gavel.engine.timer.Timers;
 import io.gavel.events.EventSource;
 import io.gavel.events.LostEvents;
 import io.gavel.events.LostEventsException;

@@ -1,7 +1,7 @@
 package io.gavel.reporter;
 
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.ReportedVenue;
+import io.gavel.engine.rule.Behaviour;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,7 +1,7 @@
 package io.gavel.reporter;
 
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.ReportedVenue;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.reporter.report.Format;
 import io.gavel.reporter.report.Query;
 import io.gavel.suite.Prerequisites;

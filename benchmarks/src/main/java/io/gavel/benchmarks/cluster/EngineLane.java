@@ -2,7 +2,7 @@ package io.gavel.benchmarks.cluster;
 
 import io.gavel.benchmarks.engine.VenueCommands;
 import io.gavel.engine.Exchange;
-import io.gavel.engine.SaltedHash;
+import io.gavel.engine.table.SaltedHash;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.NewOrderSingleEncoder;
 import io.gavel.schema.OrdType;

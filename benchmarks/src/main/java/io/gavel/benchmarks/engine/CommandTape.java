@@ -1,7 +1,7 @@
 package io.gavel.benchmarks.engine;
 
 import io.gavel.engine.Exchange;
-import io.gavel.engine.SnapshotOutput;
+import io.gavel.engine.snapshot.SnapshotOutput;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.gavel.benchmarks.engine;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.book.MatchListener;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.book.OrderPool;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.Side;
 
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.gavel.benchmarks.engine;
 
 import io.gavel.benchmarks.engine.VenueSize.Dimension;
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.Limits;
 import java.util.List;
 
 /**

@@ -2,7 +2,7 @@ package io.gavel.benchmarks.engine;
 
 import io.gavel.benchmarks.catalog.BenchCommands;
 import io.gavel.benchmarks.engine.VenueSize.Dimension;
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.Limits;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import org.junit.jupiter.api.Tag;

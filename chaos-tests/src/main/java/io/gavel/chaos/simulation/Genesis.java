@@ -1,6 +1,6 @@
 package io.gavel.chaos.simulation;
 
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.shard.Commands;
 import io.gavel.schema.*;
 import io.gavel.venue.SchemaVersion;

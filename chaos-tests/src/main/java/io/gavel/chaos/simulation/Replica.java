@@ -1,8 +1,9 @@
 package io.gavel.chaos.simulation;
 
+import io.gavel.engine.rule.InvariantViolation;
+
 import static io.gavel.chaos.simulation.SimulationFailure.require;
 
-import io.gavel.engine.InvariantViolation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gavel.chaos.simulation;
 
 import io.gavel.cluster.NodeBuild;
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 
 import java.util.SplittableRandom;
 import java.util.function.Supplier;

@@ -1,8 +1,9 @@
 package io.gavel.chaos.simulation;
 
+import io.gavel.engine.rule.Behaviour;
+
 import static io.gavel.chaos.simulation.SimulationFailure.require;
 
-import io.gavel.engine.Behaviour;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gavel.chaos.simulation;
 
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.participant.ParticipantCredential;
 import org.agrona.DirectBuffer;
 
 /** Passes every effect on: a sabotage overrides what it spoils. */

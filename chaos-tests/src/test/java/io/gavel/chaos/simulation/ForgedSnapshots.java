@@ -3,7 +3,7 @@ package io.gavel.chaos.simulation;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
-import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.SnapshotEndEncoder;
 import io.gavel.venue.SchemaVersion;

@@ -1,7 +1,7 @@
 package io.gavel.chaos.simulation;
 
 import io.gavel.cluster.NodeBuild;
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.venue.Feature;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

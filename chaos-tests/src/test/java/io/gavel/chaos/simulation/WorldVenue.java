@@ -8,7 +8,7 @@ import io.gavel.client.GavelOperator;
 import io.gavel.client.Payment;
 import io.gavel.client.PaymentPage;
 import io.gavel.client.Report;
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.schema.KeyKind;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.PaymentKind;

@@ -23,7 +23,7 @@ import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.cluster.storage.TailRepair;
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.packet.Packets;
 import io.gavel.packet.Stalls;
 import io.gavel.process.Startup;

@@ -3,7 +3,7 @@ package io.gavel.cluster.backup;
 import io.aeron.security.CredentialsSupplier;
 import io.gavel.cluster.config.RetentionLimits;
 import io.gavel.cluster.logon.NodeKeys;
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.Limits;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.Members;

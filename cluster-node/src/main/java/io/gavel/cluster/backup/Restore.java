@@ -21,7 +21,7 @@ import io.gavel.cluster.storage.RecordingLogFile;
 import io.gavel.cluster.storage.Replay;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.cluster.storage.TailRepair;
-import io.gavel.engine.Lineage;
+import io.gavel.engine.id.Lineage;
 import io.gavel.engine.shard.state.Shards;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Feature;

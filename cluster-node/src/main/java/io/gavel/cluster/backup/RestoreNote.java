@@ -1,7 +1,7 @@
 package io.gavel.cluster.backup;
 
 import io.gavel.cluster.config.DataDirectory;
-import io.gavel.engine.Lineage;
+import io.gavel.engine.id.Lineage;
 import io.gavel.format.VersionFile;
 
 import java.io.IOException;

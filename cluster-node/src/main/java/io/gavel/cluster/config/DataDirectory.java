@@ -6,7 +6,7 @@ import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.NodeInUseException;
 import io.gavel.cluster.storage.NodeLock;
 import io.gavel.cluster.storage.StorageException;
-import io.gavel.engine.Lineage;
+import io.gavel.engine.id.Lineage;
 import io.gavel.format.Directories;
 import io.gavel.format.UncheckedIo;
 import io.gavel.format.VersionFile;

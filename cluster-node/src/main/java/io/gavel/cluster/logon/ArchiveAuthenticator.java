@@ -5,7 +5,7 @@ import io.aeron.Image;
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
 import io.gavel.cluster.logon.ArchiveCaller.Kind;
-import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.participant.ParticipantCredential;
 import io.gavel.schema.Role;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.EventStream;

@@ -1,7 +1,7 @@
 package io.gavel.cluster.logon;
 
 import io.aeron.Image;
-import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.participant.ParticipantCredential;
 
 /** One control session of a node's archive. Only the archive's conductor uses it. */
 final class ArchiveCaller

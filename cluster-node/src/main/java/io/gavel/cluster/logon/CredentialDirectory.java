@@ -1,10 +1,10 @@
 package io.gavel.cluster.logon;
 
-import io.gavel.engine.Limits;
-import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.ParticipantCredential;
 import io.gavel.engine.participant.Participants;
 import io.gavel.engine.participant.StaffLogons;
+import io.gavel.engine.rule.Limits;
 import io.gavel.proof.PasswordLogon;
 import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;

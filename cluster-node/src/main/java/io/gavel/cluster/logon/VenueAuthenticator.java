@@ -2,7 +2,7 @@ package io.gavel.cluster.logon;
 
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
-import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.participant.ParticipantCredential;
 import io.gavel.engine.participant.StaffLogons;
 import io.gavel.proof.SessionKeys;
 import io.gavel.schema.Role;

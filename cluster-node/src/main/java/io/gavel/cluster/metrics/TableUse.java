@@ -1,16 +1,16 @@
 package io.gavel.cluster.metrics;
 
-import io.gavel.engine.Behaviour;
-import io.gavel.engine.Limits;
-import io.gavel.engine.Lineage;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Destinations;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.Payments;
 import io.gavel.engine.capacity.Reserve;
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.id.Lineage;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.rule.Limits;
 import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
 import io.gavel.venue.Feature;

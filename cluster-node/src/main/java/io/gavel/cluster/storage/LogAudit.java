@@ -1,7 +1,7 @@
 package io.gavel.cluster.storage;
 
 import io.gavel.cluster.NodeBuild;
-import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.rule.InvariantViolation;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import io.gavel.cluster.events.EventPositions;
 import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
-import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.engine.session.CommandBatch;
 import io.gavel.venue.PackedEvents;
 import org.agrona.DirectBuffer;

@@ -2,7 +2,7 @@ package io.gavel.cluster.storage;
 
 import io.aeron.archive.client.AeronArchive;
 import io.gavel.cluster.NodeBuild;
-import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.RejectReason;
 import org.agrona.DirectBuffer;

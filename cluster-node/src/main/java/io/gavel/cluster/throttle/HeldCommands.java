@@ -1,6 +1,6 @@
 package io.gavel.cluster.throttle;
 
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.ThrottledCommandsEncoder;
 import org.agrona.MutableDirectBuffer;

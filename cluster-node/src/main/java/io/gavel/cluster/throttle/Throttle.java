@@ -1,7 +1,7 @@
 package io.gavel.cluster.throttle;
 
 import io.aeron.cluster.client.AeronCluster;
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.MessageGroup;
 import org.agrona.DirectBuffer;

@@ -3,7 +3,7 @@ package io.gavel.cluster.upgrade;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.ClusterException;
 import io.aeron.logbuffer.Header;
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.proof.PasswordLogon;
 import io.gavel.proof.ProvedSession;
 import io.gavel.schema.ActivateBehaviourEncoder;

@@ -2,7 +2,7 @@ package io.gavel.cluster.warmup;
 
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
-import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,6 +1,6 @@
 package io.gavel.cluster.logon;
 
-import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.participant.ParticipantCredential;
 import io.gavel.schema.Role;
 import io.gavel.venue.ScramSha256;
 import org.junit.jupiter.api.Test;

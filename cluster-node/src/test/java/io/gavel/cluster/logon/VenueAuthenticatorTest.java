@@ -1,7 +1,7 @@
 package io.gavel.cluster.logon;
 
 import io.aeron.security.SessionProxy;
-import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.participant.ParticipantCredential;
 import io.gavel.engine.participant.Participants;
 import io.gavel.engine.participant.StaffLogons;
 import io.gavel.mutation.MutationCheck;

@@ -1,8 +1,8 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.table.ArrayCopier;
 import io.gavel.engine.table.RowTable;
 import io.gavel.schema.AccountStatus;

@@ -1,7 +1,7 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.table.Ints;
 import io.gavel.engine.table.Lists;
 import io.gavel.schema.CorporateActionType;

@@ -1,9 +1,9 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
-import io.gavel.engine.SymbolTable;
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.id.SymbolTable;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2LongHashMap;

@@ -1,6 +1,5 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.instrument.Instrument;
 import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.SnapshotCorporateActionDecoder;
 import io.gavel.schema.SnapshotCorporateActionEncoder;
@@ -80,12 +79,6 @@ public final class CorporateAction
     public boolean freezes(final int assetId)
     {
         return isUnderWay && assetId == terms.assetId;
-    }
-
-    /** Whether one of an instrument's two assets is frozen. */
-    public boolean freezes(final Instrument instrument)
-    {
-        return freezes(instrument.baseAssetId()) || freezes(instrument.quoteAssetId());
     }
 
     /** The next action begins. */

@@ -1,7 +1,7 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.row.PagedRows;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.table.Lists;
 import io.gavel.venue.Feature;
 import org.agrona.ExpandableArrayBuffer;

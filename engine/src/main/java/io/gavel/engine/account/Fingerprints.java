@@ -1,6 +1,6 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.SaltedHash;
+import io.gavel.engine.table.SaltedHash;
 
 import java.util.function.IntToLongFunction;
 

@@ -1,8 +1,8 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.SaltedHash;
 import io.gavel.engine.row.HashIndex;
 import io.gavel.engine.row.PagedRows;
+import io.gavel.engine.table.SaltedHash;
 
 /**
  * What each trader and custodian has moved of each asset in the current day of UTC. Money moves on days without

@@ -1,10 +1,10 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.SaltedHash;
 import io.gavel.engine.id.Ids;
 import io.gavel.engine.row.PagedInts;
 import io.gavel.engine.row.PagedRows;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.table.SaltedHash;
 import io.gavel.schema.AccountStatus;
 
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
 import io.gavel.engine.id.Ids;
 import io.gavel.engine.row.PagedInts;
 import io.gavel.engine.row.RowLists;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.table.ArrayCopier;
 import io.gavel.engine.table.RowTable;
 import org.agrona.collections.Int2IntCounterMap;

@@ -1,8 +1,8 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.row.HashIndex;
 import io.gavel.engine.row.PagedInts;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.engine.table.Lists;
 import io.gavel.engine.table.SortedKeys;
 import org.agrona.collections.IntObjPredicate;

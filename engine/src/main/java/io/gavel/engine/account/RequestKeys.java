@@ -1,8 +1,8 @@
 package io.gavel.engine.account;
 
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.SaltedHash;
 import java.util.Arrays;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.table.SaltedHash;
 import org.agrona.collections.Long2LongHashMap;
 
 /**

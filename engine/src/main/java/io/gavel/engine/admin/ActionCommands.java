@@ -1,7 +1,5 @@
 package io.gavel.engine.admin;
 
-import io.gavel.engine.SaltedHash;
-import io.gavel.engine.SymbolTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Assets;
 import io.gavel.engine.account.CorporateAction;
@@ -12,8 +10,10 @@ import io.gavel.engine.account.Payment;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.funding.OwedShares;
+import io.gavel.engine.id.SymbolTable;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.shard.Namesakes;
+import io.gavel.engine.table.SaltedHash;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.ChangeSymbolDecoder;
 import io.gavel.schema.CorporateActionBeganEncoder;

@@ -1,7 +1,6 @@
 package io.gavel.engine.admin;
 
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.CorporateAction;
 import io.gavel.engine.account.CorporateAction.Terms;
@@ -13,6 +12,7 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.market.Phases;
 import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.Trading;
+import io.gavel.engine.timer.Timers;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.CorporateActionEndedEncoder;
 import io.gavel.schema.CorporateActionPaidEncoder;
@@ -107,7 +107,7 @@ final class ActionSlices
         for (int index = 1; index <= venue.instruments().count(); index++)
         {
             final Instrument instrument = venue.instruments().at(index);
-            if (action.freezes(instrument) && ListingCommands.hasOrders(instrument))
+            if (instrument.isFrozenBy(action) && ListingCommands.hasOrders(instrument))
             {
                 return true;
             }

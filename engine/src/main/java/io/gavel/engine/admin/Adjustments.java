@@ -1,6 +1,5 @@
 package io.gavel.engine.admin;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.CorporateAction.Terms;
 import io.gavel.engine.account.Ledger;
@@ -10,6 +9,7 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.Instruments;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.risk.LimitTable;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.InstrumentAdjustedEncoder;
 import io.gavel.schema.LimitSetEncoder;
 import io.gavel.schema.Scope;

@@ -1,12 +1,12 @@
 package io.gavel.engine.admin;
 
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Venue;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.market.ClOrdIdDays;
 import io.gavel.engine.order.OpenOrders;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.snapshot.PublicHashes;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
@@ -40,7 +40,7 @@ final class ClusterCommands
      * Emits AdminReport and BehaviourActivated. What is refused is told by the command and the state alone, never by
      * what this build knows, as another build would answer otherwise.
      *
-     * @throws io.gavel.engine.UnknownBehaviour where the command is right and this build too old for it.
+     * @throws io.gavel.engine.rule.UnknownBehaviour where the command is right and this build too old for it.
      */
     void onActivateBehaviour(final ActivateBehaviourDecoder command)
     {

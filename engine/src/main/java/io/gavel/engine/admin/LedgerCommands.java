@@ -1,7 +1,5 @@
 package io.gavel.engine.admin;
 
-import io.gavel.engine.Limits;
-import io.gavel.engine.SaltedHash;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.RequestKeys;
@@ -11,6 +9,8 @@ import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.Instruments;
 import io.gavel.engine.risk.Exposures;
+import io.gavel.engine.rule.Limits;
+import io.gavel.engine.table.SaltedHash;
 import io.gavel.engine.trade.Trade;
 import io.gavel.schema.*;
 import io.gavel.venue.Epochs;
@@ -354,7 +354,7 @@ final class LedgerCommands
         return isOtherSymbol || isBeforeMove ? UNKNOWN_TRADE :
             trade.busted() ? TRADE_BUSTED :
             epochs.seq(matchId) <= tradesBeforeSplit ? RejectReason.TRADE_BEFORE_SPLIT :
-            venue.corporateAction().freezes(instrument) ? RejectReason.ACTION_UNDER_WAY :
+            instrument.isFrozenBy(venue.corporateAction()) ? RejectReason.ACTION_UNDER_WAY :
             venue.shards().checkHome(instrument.baseAssetId());
     }
 

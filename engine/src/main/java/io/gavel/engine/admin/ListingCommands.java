@@ -1,7 +1,5 @@
 package io.gavel.engine.admin;
 
-import io.gavel.engine.Limits;
-import io.gavel.engine.SymbolTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Assets;
 import io.gavel.engine.account.Ledger;
@@ -9,6 +7,7 @@ import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.fee.FeeSchedule;
+import io.gavel.engine.id.SymbolTable;
 import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.Instruments;
@@ -20,6 +19,7 @@ import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.LimitTable;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.shard.Namesakes;
 import io.gavel.engine.shard.ShardCommands;
 import io.gavel.schema.*;
@@ -433,7 +433,7 @@ final class ListingCommands implements ShardCommands.Listings
     {
         final int copies = venue.behaviour().has(Feature.WORTH_LIMITS) ? 2 : 1;
 
-        if (venue.corporateAction().freezes(old))
+        if (old.isFrozenBy(venue.corporateAction()))
         {
             return RejectReason.ACTION_UNDER_WAY;
         }

@@ -1,6 +1,5 @@
 package io.gavel.engine.admin;
 
-import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
 import io.gavel.engine.account.IdentityChecks;
@@ -9,6 +8,7 @@ import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.funding.Fields;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.ParticipantCredential;
 import io.gavel.engine.participant.Participants;
 import io.gavel.engine.table.RowTable;
 import io.gavel.schema.AccountStatus;

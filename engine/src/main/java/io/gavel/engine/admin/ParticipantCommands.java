@@ -1,15 +1,15 @@
 package io.gavel.engine.admin;
 
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Limits;
-import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.ParticipantCredential;
 import io.gavel.engine.participant.Participants;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.session.Connections;
 import io.gavel.engine.shard.Filling;
 import io.gavel.schema.*;

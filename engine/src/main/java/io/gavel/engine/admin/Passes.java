@@ -1,7 +1,6 @@
 package io.gavel.engine.admin;
 
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Timers;
 import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
@@ -9,6 +8,7 @@ import io.gavel.engine.participant.Participants;
 import io.gavel.engine.participant.StaffLogons;
 import io.gavel.engine.participant.StaffLogons.Pass;
 import io.gavel.engine.session.Connections;
+import io.gavel.engine.timer.Timers;
 import io.gavel.schema.GrantPassDecoder;
 import io.gavel.schema.PassSetEncoder;
 import io.gavel.schema.RejectReason;

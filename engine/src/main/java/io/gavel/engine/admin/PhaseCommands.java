@@ -161,7 +161,7 @@ final class PhaseCommands
 
     private boolean isInAction(final Instrument instrument)
     {
-        return null == instrument ? venue.corporateAction().isUnderWay : venue.corporateAction().freezes(instrument);
+        return null == instrument ? venue.corporateAction().isUnderWay : instrument.isFrozenBy(venue.corporateAction());
     }
 
     /** Emits AdminReport, and TradingPhaseChanged with all that comes of it for each instrument, in slices. */

@@ -1,8 +1,8 @@
 package io.gavel.engine.admin;
 
-import io.gavel.engine.SymbolTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.id.SymbolTable;
 import io.gavel.engine.instrument.Instruments;
 import io.gavel.schema.AssetRenamedEncoder;
 import io.gavel.schema.InstrumentRenamedEncoder;

@@ -4,8 +4,8 @@ import static io.gavel.schema.RejectReason.ALREADY_SO;
 import static io.gavel.schema.RejectReason.NONE;
 import static io.gavel.schema.RejectReason.NOT_RECONCILED;
 
-import io.gavel.engine.AfterRestore;
 import io.gavel.engine.command.CommandContext;
+import io.gavel.engine.risk.AfterRestore;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Feature;
 

@@ -1,12 +1,12 @@
 package io.gavel.engine.admin;
 
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Limits;
-import io.gavel.engine.OtherClusters;
 import io.gavel.engine.Venue;
 import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.order.OtherClusters;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.StaffLogons;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;

@@ -1,7 +1,7 @@
 package io.gavel.engine.auction;
 
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.Side;
 import java.util.Arrays;
 

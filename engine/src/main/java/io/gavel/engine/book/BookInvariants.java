@@ -1,7 +1,7 @@
 package io.gavel.engine.book;
 
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.Side;
 
 /** The whole walk over a pool, its books and their trees, for tests and for a node that doubts itself. */

@@ -1,6 +1,6 @@
 package io.gavel.engine.book;
 
-import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.rule.InvariantViolation;
 
 /**
  * Orders and price levels in one array, in units of four ints: an order takes two, a level one. A handle is the number
@@ -166,7 +166,7 @@ class Nodes
         return ((long)array[at(page) + HIGH + level - page - 1] << TOTAL_SHIFT) + get(level, TOTAL);
     }
 
-    /** Adds -{@link io.gavel.engine.Limits#ORDER_LOTS_MAX}..ORDER_LOTS_MAX, which is below 2^30, to a level's total. */
+    /** Adds -{@link io.gavel.engine.rule.Limits#ORDER_LOTS_MAX}..ORDER_LOTS_MAX, which is below 2^30, to a level's total. */
     static void addToTotal(final int[] array, final int atLevel, final int key, final int lots)
     {
         final int total = array[atLevel + TOTAL] + lots;

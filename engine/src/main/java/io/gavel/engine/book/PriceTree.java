@@ -1,6 +1,6 @@
 package io.gavel.engine.book;
 
-import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.engine.table.ArrayCopier;
 import io.gavel.schema.Side;
 import java.util.Arrays;

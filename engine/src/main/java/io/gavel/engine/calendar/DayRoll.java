@@ -1,7 +1,7 @@
 package io.gavel.engine.calendar;
 
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.SymbolTable;
+import io.gavel.engine.id.SymbolTable;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.schema.SetDayRollDecoder;
 import io.gavel.schema.SetDayRollEncoder;
 import io.gavel.schema.SnapshotDayRollDecoder;

@@ -1,7 +1,7 @@
 package io.gavel.engine.calendar;
 
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.SymbolTable;
+import io.gavel.engine.id.SymbolTable;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.*;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.gavel.engine.capacity;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.Role;
 import io.gavel.venue.Feature;
 import io.gavel.venue.Roles;

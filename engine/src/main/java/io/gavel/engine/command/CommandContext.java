@@ -1,14 +1,14 @@
 package io.gavel.engine.command;
 
-import io.gavel.engine.Limits;
-import io.gavel.engine.SymbolTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Admission;
 import io.gavel.engine.capacity.Reserve;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.event.ReportEncoder;
+import io.gavel.engine.id.SymbolTable;
 import io.gavel.engine.participant.Connection;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.session.Answer;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.table.RowTable;

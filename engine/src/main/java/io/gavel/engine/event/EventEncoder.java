@@ -2,13 +2,13 @@ package io.gavel.engine.event;
 
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Venue;
-import io.gavel.engine.Words;
 import io.gavel.engine.event.EventLayouts.Layout;
 import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.DayStatistics;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.UsualReport;
+import io.gavel.engine.table.Words;
 import io.gavel.schema.*;
 import io.gavel.schema.CollarSetEncoder;
 import io.gavel.venue.EventStream;

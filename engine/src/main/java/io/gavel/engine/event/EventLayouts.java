@@ -1,6 +1,6 @@
 package io.gavel.engine.event;
 
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.schema.ExecutionReportEncoder;
 import io.gavel.schema.OrderAddedEncoder;
 import io.gavel.schema.OrderDeletedEncoder;

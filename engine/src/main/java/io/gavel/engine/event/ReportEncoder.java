@@ -1,8 +1,8 @@
 package io.gavel.engine.event;
 
-import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Venue;
 import io.gavel.engine.event.EventLayouts.Layout;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.order.Order;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.order.Parties;

@@ -1,7 +1,7 @@
 package io.gavel.engine.funding;
 
-import io.gavel.engine.SymbolTable;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.id.SymbolTable;
 import io.gavel.engine.table.Ints;
 import io.gavel.schema.AddDestinationDecoder;
 import org.agrona.sbe.MessageDecoderFlyweight;

@@ -1,10 +1,10 @@
 package io.gavel.engine.funding;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.account.Debtors;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.command.CommandContext;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.shard.SharedDebts;
 import io.gavel.engine.table.Lists;
 import io.gavel.schema.PaymentStatus;

@@ -1,6 +1,6 @@
 package io.gavel.engine.instrument;
 
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.Limits;
 
 /**
  * The price collars of an instrument: a static band around a reference price, outside of which no order is taken, and a

@@ -1,7 +1,8 @@
 package io.gavel.engine.instrument;
 
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
+
 import java.math.BigInteger;
 import java.util.function.LongUnaryOperator;
 

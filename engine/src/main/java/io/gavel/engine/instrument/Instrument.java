@@ -1,5 +1,6 @@
 package io.gavel.engine.instrument;
 
+import io.gavel.engine.account.CorporateAction;
 import io.gavel.engine.book.OrderBook;
 
 /**
@@ -19,6 +20,12 @@ public record Instrument(
     int instrumentId, int baseAssetId, int quoteAssetId, long tickSize, long lotSize, long tickLotMinor,
     Instrument nextOfBase, OrderBook book, TradingState trading)
 {
+    /** Whether a corporate action that is under way has frozen one of the instrument's two assets. */
+    public boolean isFrozenBy(final CorporateAction action)
+    {
+        return action.freezes(baseAssetId) || action.freezes(quoteAssetId);
+    }
+
     /** What lots cost: minor units of the quote asset, or -1 where it does not fit in a long. */
     public long notionalMinor(final long priceTicks, final long lots)
     {

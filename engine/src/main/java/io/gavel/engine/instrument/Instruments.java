@@ -1,12 +1,12 @@
 package io.gavel.engine.instrument;
 
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
-import io.gavel.engine.SymbolTable;
 import io.gavel.engine.account.Assets;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.id.SymbolTable;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.RejectReason;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntHashSet;

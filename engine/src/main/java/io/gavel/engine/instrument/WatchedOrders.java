@@ -1,6 +1,7 @@
 package io.gavel.engine.instrument;
 
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.Limits;
+
 import java.util.Arrays;
 
 /**

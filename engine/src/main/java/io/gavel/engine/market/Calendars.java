@@ -1,7 +1,6 @@
 package io.gavel.engine.market;
 
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
 import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.calendar.TradingCalendar;
@@ -9,6 +8,7 @@ import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.order.Trading;
+import io.gavel.engine.timer.Timers;
 import io.gavel.schema.DayRolledEncoder;
 import io.gavel.schema.PhaseReason;
 import io.gavel.schema.TradingPhase;

@@ -1,13 +1,14 @@
 package io.gavel.engine.market;
 
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
 import io.gavel.engine.auction.AuctionPrice;
 import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.event.Indicatives;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.order.Trading;
+import io.gavel.engine.timer.Timers;
 import io.gavel.schema.*;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +99,7 @@ public final class Phases implements Trading.Pauses
         final boolean awaitsOperator = instrument.trading().isHalted ||
             venue.markets().isHalted(instrument.instrumentId()) || venue.afterRestore().isClosed();
 
-        return awaitsOperator || venue.corporateAction().freezes(instrument) ||
+        return awaitsOperator || instrument.isFrozenBy(venue.corporateAction()) ||
             venue.otherClusters().halts(instrument, target);
     }
 

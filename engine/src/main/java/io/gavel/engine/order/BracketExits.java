@@ -1,8 +1,8 @@
 package io.gavel.engine.order;
 
-import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Venue;
 import io.gavel.engine.event.ReportEncoder;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
@@ -119,7 +119,7 @@ public final class BracketExits
         {
             return venue.instruments().checkListed(instrument);
         }
-        if (venue.corporateAction().freezes(instrument))
+        if (instrument.isFrozenBy(venue.corporateAction()))
         {
             return RejectReason.INSTRUMENT_HALTED;
         }

@@ -1,8 +1,8 @@
 package io.gavel.engine.order;
 
-import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Venue;
 import io.gavel.engine.event.ReportEncoder;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.session.Answer;

@@ -1,7 +1,7 @@
 package io.gavel.engine.order;
 
-import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Venue;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.OrderRows;

@@ -1,11 +1,11 @@
 package io.gavel.engine.order;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.capacity.Admission;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;

@@ -1,13 +1,13 @@
 package io.gavel.engine.order;
 
-import io.gavel.engine.Behaviour;
-import io.gavel.engine.ClOrdId;
-import io.gavel.engine.SaltedHash;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Admission;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.session.InboundMessage;
+import io.gavel.engine.table.SaltedHash;
 import io.gavel.schema.ClOrdIdQueryDecoder;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;

@@ -72,7 +72,7 @@ final class DueExits
         // A delisting or a corporate action rejects the exit, and may need the balances before that.
         final Instrument instrument = venue.instruments().get(exit.instrumentId);
         exit.isReserved = orders.reservesExit(slot) && !instrument.trading().isDelisted &&
-            !venue.corporateAction().freezes(instrument);
+            !instrument.isFrozenBy(venue.corporateAction());
         if (exit.isReserved)
         {
             exit.reserve.of(slot).bind();

@@ -1,12 +1,12 @@
 package io.gavel.engine.order;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.instrument.WatchedOrders;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.PostOnly;
 import io.gavel.schema.RejectReason;

@@ -1,9 +1,9 @@
 package io.gavel.engine.order;
 
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
 import io.gavel.engine.risk.PreTradeRisk;
+import io.gavel.engine.timer.Timers;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.RejectReason;

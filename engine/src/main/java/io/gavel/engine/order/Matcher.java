@@ -1,6 +1,5 @@
 package io.gavel.engine.order;
 
-import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Venue;
 import io.gavel.engine.book.MatchListener;
 import io.gavel.engine.book.OrderBook;
@@ -8,6 +7,7 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.risk.Allowance;
 import io.gavel.engine.risk.Exposures;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.SelfTradePrevention;

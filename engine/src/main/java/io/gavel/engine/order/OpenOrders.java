@@ -1,19 +1,19 @@
 package io.gavel.engine.order;
 
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.event.Indicatives;
 import io.gavel.engine.event.ReportEncoder;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.instrument.Instrument;
-import io.gavel.engine.market.Indicatives;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.OrderRows;
+import io.gavel.engine.timer.Timers;
 import io.gavel.schema.*;
 
 import static io.gavel.engine.order.OrderFlags.ICEBERG;

@@ -1,15 +1,15 @@
 package io.gavel.engine.order;
 
-import io.gavel.engine.ClOrdId;
-import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
 import io.gavel.engine.book.OrderPool;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.Allowance;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.OrderRows;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.OrdStatus;
 import io.gavel.schema.Side;
 import io.gavel.venue.Feature;

@@ -1,6 +1,5 @@
 package io.gavel.engine.order;
 
-import io.gavel.engine.OtherClusters;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
 import io.gavel.engine.account.ActionLog;

@@ -1,8 +1,8 @@
 package io.gavel.engine.order;
 
-import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Venue;
 import io.gavel.engine.book.OrderPool;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.participant.Participant;
 
 /** Finds the open order that a cancel or a replace names. */

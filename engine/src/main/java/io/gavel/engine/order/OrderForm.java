@@ -1,10 +1,10 @@
 package io.gavel.engine.order;
 
-import io.gavel.engine.Behaviour;
-import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.book.OrderBook;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.*;
 import io.gavel.venue.Feature;

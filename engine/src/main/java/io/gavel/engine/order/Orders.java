@@ -1,13 +1,13 @@
 package io.gavel.engine.order;
 
-import io.gavel.engine.ClOrdId;
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
 import io.gavel.engine.book.OrderPool;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.id.Ids;
 import io.gavel.engine.instrument.WatchedOrders;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.row.RowLists;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.table.ArrayCopier;
 import io.gavel.schema.*;
 

@@ -1,9 +1,9 @@
 package io.gavel.engine.order;
 
-import io.gavel.engine.SymbolTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.event.ReportEncoder;
+import io.gavel.engine.id.SymbolTable;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.session.Answer;
 import io.gavel.schema.OrderRefusedEncoder;

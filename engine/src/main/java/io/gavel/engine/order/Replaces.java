@@ -1,10 +1,9 @@
 package io.gavel.engine.order;
 
-import io.gavel.engine.ClOrdId;
-import io.gavel.engine.OtherClusters;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Admission;
 import io.gavel.engine.event.ReportEncoder;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;

@@ -1,11 +1,11 @@
 package io.gavel.engine.order;
 
-import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.event.ReportEncoder;
 import io.gavel.engine.fee.FeeSchedule;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.trade.Trade;

@@ -5,9 +5,9 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.auction.AuctionPrice;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.event.Indicatives;
 import io.gavel.engine.event.ReportEncoder;
 import io.gavel.engine.instrument.Instrument;
-import io.gavel.engine.market.Indicatives;
 import io.gavel.schema.*;
 import java.util.Arrays;
 

@@ -1,6 +1,5 @@
 package io.gavel.engine.participant;
 
-import io.gavel.engine.ParticipantCredential;
 import io.gavel.schema.Role;
 import org.agrona.concurrent.UnsafeBuffer;
 

@@ -1,10 +1,10 @@
 package io.gavel.engine.participant;
 
-import io.gavel.engine.Behaviour;
-import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.id.Ids;
 import io.gavel.engine.row.PagedRows;
 import io.gavel.engine.row.SortedBytes;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.schema.KeyKind;
 import io.gavel.schema.SnapshotApiKeyDecoder;
 import io.gavel.venue.Feature;

@@ -1,7 +1,8 @@
 package io.gavel.engine.participant;
 
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
+
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 

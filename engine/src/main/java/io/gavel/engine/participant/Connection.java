@@ -1,6 +1,6 @@
 package io.gavel.engine.participant;
 
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.Limits;
 import org.agrona.collections.MutableLong;
 
 /**

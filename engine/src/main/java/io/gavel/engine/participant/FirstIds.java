@@ -1,8 +1,8 @@
 package io.gavel.engine.participant;
 
-import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.row.PagedInts;
 import io.gavel.engine.row.PagedLongs;
+import io.gavel.engine.rule.InvariantViolation;
 
 /**
  * The first few client order ids of each participant's day, in 12 bytes each. Most customers use no more, and so need

@@ -1,6 +1,6 @@
 package io.gavel.engine.participant;
 
-import io.gavel.engine.SaltedHash;
+import io.gavel.engine.table.SaltedHash;
 
 import static io.gavel.engine.participant.IdTable.LOW_BITS;
 import static io.gavel.engine.participant.IdTable.NONE;

@@ -1,6 +1,6 @@
 package io.gavel.engine.participant;
 
-import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.rule.InvariantViolation;
 
 import java.util.Arrays;
 import java.util.function.LongConsumer;

@@ -1,7 +1,7 @@
 package io.gavel.engine.participant;
 
-import io.gavel.engine.ClOrdId;
-import io.gavel.engine.SaltedHash;
+import io.gavel.engine.id.ClOrdId;
+import io.gavel.engine.table.SaltedHash;
 import org.agrona.collections.LongArrayList;
 
 import java.util.function.IntFunction;

@@ -1,7 +1,7 @@
 package io.gavel.engine.participant;
 
-import io.gavel.engine.Limits;
-import io.gavel.engine.Words;
+import io.gavel.engine.rule.Limits;
+import io.gavel.engine.table.Words;
 
 /** What came of the last {@link Limits#COMMAND_WINDOW} commands of a connection, by client sequence. */
 public final class OutcomeWindow extends Window

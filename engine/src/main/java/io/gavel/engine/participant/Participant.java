@@ -1,8 +1,7 @@
 package io.gavel.engine.participant;
 
-import io.gavel.engine.Limits;
-import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.account.RequestKeys;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.Role;
 import org.agrona.collections.IntArrayList;
 

@@ -1,16 +1,15 @@
 package io.gavel.engine.participant;
 
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
-import io.gavel.engine.ParticipantCredential;
-import io.gavel.engine.SaltedHash;
-import io.gavel.engine.SymbolTable;
 import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.id.SymbolTable;
 import io.gavel.engine.row.MutableRows;
 import io.gavel.engine.row.PagedRows;
 import io.gavel.engine.row.SortedRows;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.table.RowTable;
+import io.gavel.engine.table.SaltedHash;
 import io.gavel.engine.table.SortedKeys;
 import io.gavel.schema.Role;
 import org.agrona.DirectBuffer;

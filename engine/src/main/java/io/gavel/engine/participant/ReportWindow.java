@@ -1,9 +1,9 @@
 package io.gavel.engine.participant;
 
-import io.gavel.engine.ClOrdId;
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
-import io.gavel.engine.Words;
+import io.gavel.engine.id.ClOrdId;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
+import io.gavel.engine.table.Words;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.venue.PartyWords;

@@ -1,8 +1,8 @@
 package io.gavel.engine.participant;
 
-import io.gavel.engine.Limits;
-import io.gavel.engine.Words;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.table.SortedKeys;
+import io.gavel.engine.table.Words;
 import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;
 import org.agrona.collections.Int2ObjectHashMap;

@@ -22,8 +22,8 @@ import static io.gavel.schema.ExecutionReportEncoder.sideEncodingOffset;
 import static io.gavel.schema.ExecutionReportEncoder.stopPriceTicksEncodingOffset;
 import static io.gavel.schema.ExecutionReportEncoder.timeNsEncodingOffset;
 
-import io.gavel.engine.Limits;
-import io.gavel.engine.Words;
+import io.gavel.engine.rule.Limits;
+import io.gavel.engine.table.Words;
 import io.gavel.schema.ExecutionReportEncoder;
 import io.gavel.schema.Liquidity;
 import io.gavel.schema.MessageHeaderEncoder;

@@ -1,6 +1,7 @@
 package io.gavel.engine.participant;
 
-import io.gavel.engine.Words;
+import io.gavel.engine.table.Words;
+
 import java.util.Arrays;
 
 /** The last records of a sequence that begins with 1: as many as fit, each of the same length. */

@@ -1,9 +1,6 @@
 package io.gavel.engine.query;
 
-import io.gavel.engine.Behaviour;
-import io.gavel.engine.ClOrdId;
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.SymbolTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.ActionLog;
 import io.gavel.engine.account.Assets;
@@ -14,7 +11,9 @@ import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.calendar.TradingCalendar;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.fee.FeeTiers;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.id.SymbolTable;
 import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
@@ -27,6 +26,7 @@ import io.gavel.engine.order.Orders;
 import io.gavel.engine.order.Parties;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.LimitTable;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;

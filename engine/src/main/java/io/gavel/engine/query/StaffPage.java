@@ -1,7 +1,7 @@
 package io.gavel.engine.query;
 
-import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.ParticipantCredential;
 import io.gavel.engine.participant.Participants;
 import io.gavel.engine.participant.StaffLogons;
 import io.gavel.schema.LogonKind;

@@ -1,6 +1,6 @@
 package io.gavel.engine.risk;
 
-import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.engine.table.ArrayCopier;
 import io.gavel.engine.table.RowTable;
 import io.gavel.schema.Side;

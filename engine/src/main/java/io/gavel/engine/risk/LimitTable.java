@@ -1,10 +1,10 @@
 package io.gavel.engine.risk;
 
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
 import io.gavel.engine.id.Ids;
 import io.gavel.engine.row.MarkedRows;
 import io.gavel.engine.row.PagedRows;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.table.SortedKeys;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.SnapshotWorthLimitsDecoder;

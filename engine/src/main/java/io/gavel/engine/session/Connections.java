@@ -1,13 +1,11 @@
 package io.gavel.engine.session;
 
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Limits;
-import io.gavel.engine.Lineage;
-import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Admission;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.event.ReportEncoder;
+import io.gavel.engine.id.Lineage;
 import io.gavel.engine.order.ExpiryQueue;
 import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
@@ -15,6 +13,8 @@ import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.ConnectionTimer;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
+import io.gavel.engine.rule.Limits;
+import io.gavel.engine.timer.Timers;
 import io.gavel.schema.*;
 import io.gavel.schema.Role;
 

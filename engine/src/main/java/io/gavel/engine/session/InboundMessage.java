@@ -1,8 +1,8 @@
 package io.gavel.engine.session;
 
-import io.gavel.engine.ClOrdId;
-import io.gavel.engine.SymbolTable;
-import io.gavel.engine.Words;
+import io.gavel.engine.id.ClOrdId;
+import io.gavel.engine.id.SymbolTable;
+import io.gavel.engine.table.Words;
 import io.gavel.schema.*;
 import io.gavel.venue.AdminCommand;
 import io.gavel.venue.FundsCodes;

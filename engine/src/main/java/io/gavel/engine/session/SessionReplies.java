@@ -1,11 +1,11 @@
 package io.gavel.engine.session;
 
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Limits;
-import io.gavel.engine.Lineage;
+import io.gavel.engine.id.Lineage;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.OutcomeWindow;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.*;
 import org.agrona.concurrent.UnsafeBuffer;
 

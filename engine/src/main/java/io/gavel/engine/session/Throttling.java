@@ -1,11 +1,11 @@
 package io.gavel.engine.session;
 
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.participant.OutcomeWindow;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.CommandsThrottledEncoder;
 import io.gavel.schema.GroupSizeEncodingDecoder;
 import io.gavel.schema.MessageHeaderDecoder;

@@ -1,11 +1,11 @@
 package io.gavel.engine.shard;
 
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.shard.state.Lease;
 import io.gavel.engine.shard.state.Shards;
+import io.gavel.engine.timer.Timers;
 import io.gavel.venue.Feature;
 
 /**

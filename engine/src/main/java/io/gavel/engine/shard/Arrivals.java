@@ -1,6 +1,5 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.capacity.Table;
@@ -8,6 +7,7 @@ import io.gavel.engine.command.CommandContext;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.risk.Exposures;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.schema.*;
 import io.gavel.venue.Feature;
 

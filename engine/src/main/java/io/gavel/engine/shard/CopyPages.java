@@ -1,7 +1,5 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.Limits;
-import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.RequestKeys;
@@ -18,11 +16,13 @@ import io.gavel.engine.market.Markets;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.MovedIds;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.ParticipantCredential;
 import io.gavel.engine.participant.StaffLogons;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.risk.WorthRow;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.shard.Filling.Part;
 import io.gavel.engine.shard.state.Peer;
 import io.gavel.engine.shard.state.Shards;

@@ -1,7 +1,7 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.shard.state.KeptItems;
 import io.gavel.engine.table.RowTable;
 import io.gavel.schema.Scope;

@@ -1,8 +1,8 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.Lineage;
 import io.gavel.engine.Venue;
 import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.id.Lineage;
 import io.gavel.engine.shard.state.Peer;
 import io.gavel.engine.shard.state.Shards;
 import io.gavel.schema.EventsMergedEncoder;

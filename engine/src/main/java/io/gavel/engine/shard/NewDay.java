@@ -1,7 +1,7 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Venue;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.market.Calendars;
 import io.gavel.engine.participant.Connection;

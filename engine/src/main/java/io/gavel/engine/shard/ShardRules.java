@@ -1,13 +1,13 @@
 package io.gavel.engine.shard;
 
-import io.gavel.engine.ClOrdId;
-import io.gavel.engine.OtherClusters;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.event.ReportEncoder;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.OrderNeeds;
+import io.gavel.engine.order.OtherClusters;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.ConnectionTimer;
 import io.gavel.engine.participant.MovedIds;

@@ -1,6 +1,5 @@
 package io.gavel.engine.snapshot;
 
-import io.gavel.engine.SnapshotOutput;
 import io.gavel.engine.Venue;
 import io.gavel.engine.table.ArrayCopier;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.gavel.engine.snapshot;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
 import io.gavel.engine.book.OrderPool;
@@ -8,6 +7,7 @@ import io.gavel.engine.id.Ids;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.participant.IdBlocks;
 import io.gavel.engine.risk.Exposures;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.table.ArrayCopier;
 import io.gavel.engine.trade.TradeHistory;
 

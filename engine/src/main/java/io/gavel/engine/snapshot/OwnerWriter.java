@@ -1,6 +1,5 @@
 package io.gavel.engine.snapshot;
 
-import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.IdentityChecks;
 import io.gavel.engine.account.RequestKeys;
@@ -10,6 +9,7 @@ import io.gavel.engine.participant.EarlierIds;
 import io.gavel.engine.participant.IdBlocks;
 import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.ParticipantCredential;
 import io.gavel.engine.participant.Participants;
 import io.gavel.engine.participant.Terms;
 import io.gavel.engine.participant.UsedIds;

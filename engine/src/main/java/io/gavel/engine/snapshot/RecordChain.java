@@ -1,6 +1,5 @@
 package io.gavel.engine.snapshot;
 
-import io.gavel.engine.SnapshotOutput;
 import io.gavel.engine.table.StateHash;
 import org.agrona.DirectBuffer;
 

@@ -1,6 +1,5 @@
 package io.gavel.engine.snapshot;
 
-import io.gavel.engine.SnapshotOutput;
 import io.gavel.engine.account.RequestKeys;
 import io.gavel.schema.*;
 import io.gavel.schema.SnapshotRequestKeysEncoder;

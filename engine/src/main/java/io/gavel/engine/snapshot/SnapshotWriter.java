@@ -1,17 +1,13 @@
 package io.gavel.engine.snapshot;
 
-import io.gavel.engine.AfterRestore;
-import io.gavel.engine.Behaviour;
-import io.gavel.engine.Limits;
-import io.gavel.engine.SnapshotOutput;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.RequestKeys;
+import io.gavel.engine.event.Indicatives;
 import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.DayStatistics;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.market.Group;
-import io.gavel.engine.market.Indicatives;
 import io.gavel.engine.market.Markets;
 import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
@@ -20,6 +16,9 @@ import io.gavel.engine.participant.ConnectionTimer;
 import io.gavel.engine.participant.OutcomeWindow;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.ReportWindow;
+import io.gavel.engine.risk.AfterRestore;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.*;
 import io.gavel.schema.RejectReason;

@@ -1,6 +1,5 @@
 package io.gavel.engine.snapshot;
 
-import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
 import io.gavel.engine.account.ActionLog;
@@ -9,6 +8,7 @@ import io.gavel.engine.account.Ledger;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.book.PriorityWalk;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.instrument.WatchedOrders;

@@ -1,11 +1,11 @@
 package io.gavel.engine.snapshot;
 
-import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.participant.FirstIds;
 import io.gavel.engine.participant.IdSet;
 import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.schema.SnapshotClOrdIdsDecoder;
 import io.gavel.schema.SnapshotEarlierIdsDecoder;
 import io.gavel.schema.SnapshotIdTableDecoder;

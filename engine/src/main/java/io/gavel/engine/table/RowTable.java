@@ -1,8 +1,8 @@
 package io.gavel.engine.table;
 
 import java.util.Arrays;
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
 import org.agrona.collections.IntArrayList;
 
 /**

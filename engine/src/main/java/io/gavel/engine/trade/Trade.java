@@ -1,6 +1,6 @@
 package io.gavel.engine.trade;
 
-import io.gavel.engine.ClOrdId;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.table.ArrayCopier;
 import io.gavel.schema.Side;
 

@@ -1,6 +1,6 @@
 package io.gavel.engine.trade;
 
-import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.engine.table.ArrayCopier;
 import java.util.function.LongUnaryOperator;
 

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gavel.engine.InvariantViolation;
 import java.util.ArrayList;
 import java.util.List;
+import io.gavel.engine.rule.InvariantViolation;
 import org.junit.jupiter.api.Test;
 
 class RequestKeysTest

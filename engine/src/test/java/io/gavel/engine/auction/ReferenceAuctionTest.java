@@ -3,7 +3,7 @@ package io.gavel.engine.auction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.Limits;
 import io.gavel.reference.ReferenceAuction;
 import io.gavel.schema.Side;
 import java.math.BigInteger;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.schema.Side;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,12 +3,12 @@ package io.gavel.engine.instrument;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
 import org.junit.jupiter.api.Test;
 
 class DayStatisticsTest

@@ -1,9 +1,9 @@
 package io.gavel.engine.instrument;
 
-import io.gavel.engine.ClOrdId;
-import io.gavel.engine.Limits;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.id.Ids;
 import io.gavel.engine.order.Orders;
+import io.gavel.engine.rule.Limits;
 import org.junit.jupiter.api.Test;
 
 import java.util.HashMap;

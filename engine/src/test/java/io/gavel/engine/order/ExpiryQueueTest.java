@@ -3,13 +3,13 @@ package io.gavel.engine.order;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gavel.engine.InvariantViolation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
+import io.gavel.engine.rule.InvariantViolation;
 import org.junit.jupiter.api.Test;
 
 class ExpiryQueueTest

@@ -1,10 +1,10 @@
 package io.gavel.engine.order;
 
-import io.gavel.engine.ClOrdId;
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
 import io.gavel.engine.NumberedIds;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.PostOnly;
 import io.gavel.schema.SelfTradePrevention;

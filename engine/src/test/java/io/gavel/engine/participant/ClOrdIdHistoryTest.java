@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
 import java.util.Arrays;
 import java.util.Random;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
 import org.agrona.collections.LongArrayList;
 import org.junit.jupiter.api.Test;
 

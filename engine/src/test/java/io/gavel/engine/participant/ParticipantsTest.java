@@ -3,7 +3,6 @@ package io.gavel.engine.participant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.gavel.engine.ParticipantCredential;
 import io.gavel.schema.Role;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gavel.engine.ClOrdId;
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
 import io.gavel.engine.SomeParties;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.id.ClOrdId;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportEncoder;

@@ -1,6 +1,6 @@
 package io.gavel.engine.participant;
 
-import io.gavel.engine.ClOrdId;
+import io.gavel.engine.id.ClOrdId;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 

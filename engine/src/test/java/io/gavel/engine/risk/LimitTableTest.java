@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gavel.engine.InvariantViolation;
-import io.gavel.engine.Limits;
 import io.gavel.engine.id.Ids;
+import io.gavel.engine.rule.InvariantViolation;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.LimitType;
 import io.gavel.venue.LimitShare;
 import java.util.ArrayList;

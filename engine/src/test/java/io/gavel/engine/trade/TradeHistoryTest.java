@@ -1,8 +1,8 @@
 package io.gavel.engine.trade;
 
-import io.gavel.engine.ClOrdId;
-import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.NumberedIds;
+import io.gavel.engine.id.ClOrdId;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.engine.table.ArrayCopier;
 import io.gavel.schema.Side;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,10 +1,10 @@
 package io.gavel.sandbox;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.order.OpenOrders;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.NewOrderSingleDecoder;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.Side;

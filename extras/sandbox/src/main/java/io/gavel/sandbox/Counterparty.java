@@ -1,11 +1,11 @@
 package io.gavel.sandbox;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.order.Orders;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 

@@ -1,8 +1,8 @@
 package io.gavel.sandbox;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.venue.Listing;

@@ -1,7 +1,7 @@
 package io.gavel.sandbox;
 
 import io.gavel.cluster.logon.CredentialDirectory;
-import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.participant.ParticipantCredential;
 import io.gavel.engine.participant.Participants;
 import io.gavel.venue.ScramSha256;
 

@@ -4,7 +4,7 @@ import io.gavel.client.Courier;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.cluster.NodeBuild;
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.Limits;
 import io.gavel.events.EventSource;
 import io.gavel.events.MemoryEvents;
 import io.gavel.process.Startup;

@@ -3,12 +3,12 @@ package io.gavel.sandbox;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
-import io.gavel.engine.ParticipantCredential;
-import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
 import io.gavel.engine.participant.OutcomeWindow;
+import io.gavel.engine.participant.ParticipantCredential;
 import io.gavel.engine.participant.StaffLogons;
 import io.gavel.engine.session.Session;
+import io.gavel.engine.timer.Timers;
 import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;

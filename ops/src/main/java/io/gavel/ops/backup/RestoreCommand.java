@@ -10,7 +10,7 @@ import io.gavel.cluster.storage.LogEnd;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.NodeInUseException;
 import io.gavel.cluster.storage.StorageException;
-import io.gavel.engine.Lineage;
+import io.gavel.engine.id.Lineage;
 import io.gavel.format.Directories;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;

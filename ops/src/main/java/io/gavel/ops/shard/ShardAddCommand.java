@@ -4,7 +4,7 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.LogonRefusedException;
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.shard.state.Lease;
 import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.action.SmallLimits;

@@ -1,7 +1,7 @@
 package io.gavel.ops.upgrade;
 
 import io.gavel.cluster.TestCluster;
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.ops.Run;
 import io.gavel.ops.remote.VenueFile;
 import org.junit.jupiter.api.Tag;

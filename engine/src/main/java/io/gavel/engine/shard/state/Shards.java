@@ -1,6 +1,5 @@
 package io.gavel.engine.shard.state;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.account.Custody;
 import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.book.OrderPool;
@@ -10,6 +9,7 @@ import io.gavel.engine.order.StopFunds;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.KillSwitches;
+import io.gavel.engine.rule.Limits;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.ShardMap;

@@ -6,7 +6,7 @@ import io.gavel.client.ExecutionListener;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.TradingStates;
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.Limits;
 import io.gavel.sandbox.Actor;
 import io.gavel.sandbox.Sandbox;
 import io.gavel.sandbox.Trader;

@@ -2,7 +2,7 @@ package io.gavel.ops.apply;
 
 import io.gavel.client.GavelClient;
 import io.gavel.client.Placement;
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.Limits;
 import io.gavel.ops.apply.Step.Stage;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.yaml.Entry;

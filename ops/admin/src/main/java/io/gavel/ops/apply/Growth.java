@@ -1,7 +1,7 @@
 package io.gavel.ops.apply;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.rule.Limits;
 import io.gavel.ops.apply.Step.Stage;
 import io.gavel.ops.capacity.NodeBound;
 import io.gavel.ops.capacity.NodeCapacity;

@@ -1,6 +1,6 @@
 package io.gavel.ops.capacity;
 
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.Limits;
 import io.gavel.ops.cli.Output;
 import picocli.CommandLine.Option;
 

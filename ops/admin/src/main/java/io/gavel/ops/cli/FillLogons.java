@@ -1,7 +1,7 @@
 package io.gavel.ops.cli;
 
 import io.gavel.client.GavelClient;
-import io.gavel.engine.Limits;
+import io.gavel.engine.rule.Limits;
 import io.gavel.venue.Members;
 
 import java.util.List;

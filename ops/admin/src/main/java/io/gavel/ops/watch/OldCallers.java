@@ -1,6 +1,6 @@
 package io.gavel.ops.watch;
 
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.ops.remote.NodeStatus;
 import tools.jackson.databind.JsonNode;
 

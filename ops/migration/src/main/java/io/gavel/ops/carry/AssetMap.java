@@ -1,8 +1,8 @@
 package io.gavel.ops.carry;
 
-import io.gavel.engine.Limits;
-import io.gavel.engine.SymbolTable;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.id.SymbolTable;
+import io.gavel.engine.rule.Limits;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.schema.SnapshotBalancesDecoder;
 import io.gavel.venue.Asset;

@@ -1,6 +1,6 @@
 package io.gavel.ops.carry;
 
-import io.gavel.engine.SymbolTable;
+import io.gavel.engine.id.SymbolTable;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;

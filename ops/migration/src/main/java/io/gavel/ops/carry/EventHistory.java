@@ -1,7 +1,7 @@
 package io.gavel.ops.carry;
 
 import io.gavel.cluster.storage.ReadingProgress;
-import io.gavel.engine.SnapshotOutput;
+import io.gavel.engine.snapshot.SnapshotOutput;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.schema.*;
 import io.gavel.venue.EventStream;

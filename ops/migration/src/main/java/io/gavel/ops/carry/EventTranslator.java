@@ -1,6 +1,6 @@
 package io.gavel.ops.carry;
 
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.schema.*;
 
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.gavel.ops.carry;
 
-import io.gavel.engine.SaltedHash;
+import io.gavel.engine.table.SaltedHash;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.schema.SnapshotRequestKeysDecoder;
 

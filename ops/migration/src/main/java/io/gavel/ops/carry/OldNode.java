@@ -9,7 +9,7 @@ import io.gavel.cluster.storage.RaftLog;
 import io.gavel.cluster.storage.Recording;
 import io.gavel.cluster.storage.SnapshotConsumer;
 import io.gavel.cluster.storage.StorageException;
-import io.gavel.engine.SnapshotOutput;
+import io.gavel.engine.snapshot.SnapshotOutput;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.schema.HashStateDecoder;
 import io.gavel.schema.MessageHeaderDecoder;

@@ -1,16 +1,16 @@
 package io.gavel.ops.carry;
 
-import io.gavel.engine.Behaviour;
-import io.gavel.engine.ClOrdId;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
-import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.RequestKeys;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.market.Group;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.KillSwitches;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.rule.Limits;
 import io.gavel.engine.table.StateHash;
 import io.gavel.schema.*;
 import org.agrona.collections.Int2IntCounterMap;

@@ -6,8 +6,8 @@ import io.gavel.cluster.storage.NodeLock;
 import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.cluster.storage.Replay;
 import io.gavel.cluster.storage.StartCheck;
-import io.gavel.engine.Behaviour;
 import io.gavel.engine.Exchange;
+import io.gavel.engine.rule.Behaviour;
 
 import java.io.IOException;
 import java.nio.file.Path;

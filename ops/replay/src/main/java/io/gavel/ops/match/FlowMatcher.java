@@ -1,9 +1,9 @@
 package io.gavel.ops.match;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.book.MatchListener;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.book.OrderPool;
+import io.gavel.engine.rule.Limits;
 import io.gavel.reference.FlowCommand;
 import io.gavel.reference.FlowReport;
 import io.gavel.schema.Side;
@@ -55,7 +55,7 @@ public final class FlowMatcher
     /**
      * Runs a whole flow, and looks over the books at its end.
      *
-     * @throws io.gavel.engine.InvariantViolation where a book is not what it must be.
+     * @throws io.gavel.engine.rule.InvariantViolation where a book is not what it must be.
      */
     public static List<FlowReport> run(final Iterable<FlowCommand> flow)
     {
@@ -92,7 +92,7 @@ public final class FlowMatcher
     /**
      * Walks over every book.
      *
-     * @throws io.gavel.engine.InvariantViolation where something is not what it must be.
+     * @throws io.gavel.engine.rule.InvariantViolation where something is not what it must be.
      */
     public void checkInvariants()
     {

@@ -1,6 +1,6 @@
 package io.gavel.ops.match;
 
-import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.reference.FlowCommand;

@@ -1,8 +1,8 @@
 package io.gavel.ops.match;
 
-import io.gavel.engine.Limits;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.book.OrderPool;
+import io.gavel.engine.rule.Limits;
 import io.gavel.reference.FlowCommand;
 import io.gavel.reference.FlowGenerator;
 import io.gavel.reference.FlowReport;

@@ -3,7 +3,7 @@ package io.gavel.ops.venue;
 import io.gavel.client.Courier;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
-import io.gavel.engine.Behaviour;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.Behaviours;

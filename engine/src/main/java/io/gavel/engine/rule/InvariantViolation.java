@@ -1,4 +1,4 @@
-package io.gavel.engine;
+package io.gavel.engine.rule;
 
 /** The state is not what it must be: the node has to stop rather than go on. */
 public final class InvariantViolation extends RuntimeException

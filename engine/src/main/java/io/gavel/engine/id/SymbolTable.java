@@ -1,6 +1,7 @@
-package io.gavel.engine;
+package io.gavel.engine.id;
 
-import io.gavel.engine.id.Ids;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.venue.Symbols;
 import java.util.ArrayList;
 import java.util.List;

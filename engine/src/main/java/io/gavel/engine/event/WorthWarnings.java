@@ -1,15 +1,16 @@
-package io.gavel.engine;
+package io.gavel.engine.event;
 
-import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.Venue;
 import io.gavel.engine.risk.WorthLimits;
 import io.gavel.engine.risk.WorthRow;
 import io.gavel.schema.Scope;
 import io.gavel.schema.WorthLimitNearEncoder;
 
 /** Emits WorthLimitNear for the limits that an input has left nearly used up. */
-record WorthWarnings(Venue venue, EventEncoder events, WorthLimitNearEncoder event) implements WorthLimits.Listener
+public record WorthWarnings(Venue venue, EventEncoder events, WorthLimitNearEncoder event)
+    implements WorthLimits.Listener
 {
-    void emit()
+    public void emit()
     {
         venue.worthWarningDue(false);
         venue.worthLimits(Scope.ACCOUNT).warn(this);

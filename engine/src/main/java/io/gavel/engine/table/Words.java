@@ -1,4 +1,4 @@
-package io.gavel.engine;
+package io.gavel.engine.table;
 
 import java.nio.ByteOrder;
 import java.util.Objects;

@@ -1,4 +1,4 @@
-package io.gavel.engine;
+package io.gavel.engine.snapshot;
 
 import org.agrona.DirectBuffer;
 

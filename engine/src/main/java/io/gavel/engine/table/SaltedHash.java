@@ -1,4 +1,4 @@
-package io.gavel.engine;
+package io.gavel.engine.table;
 
 /**
  * The hash of every table whose keys somebody outside chooses: without the salt, nobody can choose keys that meet. It

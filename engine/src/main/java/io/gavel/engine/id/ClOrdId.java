@@ -1,6 +1,7 @@
-package io.gavel.engine;
+package io.gavel.engine.id;
 
 import java.nio.ByteOrder;
+import io.gavel.engine.table.SaltedHash;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 

@@ -1,4 +1,4 @@
-package io.gavel.engine;
+package io.gavel.engine.rule;
 
 /**
  * Bounds that are part of the rules: the same on every node and at every replay, so constants and not settings.

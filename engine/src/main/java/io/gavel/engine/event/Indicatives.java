@@ -1,9 +1,9 @@
-package io.gavel.engine.market;
+package io.gavel.engine.event;
 
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
 import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.timer.Timers;
 import org.agrona.collections.IntArrayList;
 
 /** Which auctions' prices have to be looked at again, since orders came or went. */
@@ -41,7 +41,7 @@ public final class Indicatives
     }
 
     /** Takes the next instrument out of the queue: null where there is none. */
-    Instrument poll()
+    public Instrument poll()
     {
         if (queue.isEmpty())
         {

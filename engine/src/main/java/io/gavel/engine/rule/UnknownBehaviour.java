@@ -1,4 +1,4 @@
-package io.gavel.engine;
+package io.gavel.engine.rule;
 
 /**
  * The log, or a snapshot, wants rules that this build does not have: the node has to stop before it executes anything

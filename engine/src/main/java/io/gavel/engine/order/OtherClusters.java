@@ -1,9 +1,8 @@
-package io.gavel.engine;
+package io.gavel.engine.order;
 
 import io.gavel.engine.event.ReportEncoder;
+import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.instrument.Instrument;
-import io.gavel.engine.order.MassCancel;
-import io.gavel.engine.order.OrderNeeds;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.OrderRows;

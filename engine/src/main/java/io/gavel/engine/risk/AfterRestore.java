@@ -1,6 +1,4 @@
-package io.gavel.engine;
-
-import io.gavel.engine.risk.KillSwitches;
+package io.gavel.engine.risk;
 
 /** What a restore, or another loss of commands, leaves for an operator to do. Each shard has its own. */
 public final class AfterRestore
@@ -11,7 +9,7 @@ public final class AfterRestore
     private final KillSwitches switches;
     private boolean isClosed;
 
-    AfterRestore(final KillSwitches switches)
+    public AfterRestore(final KillSwitches switches)
     {
         this.switches = switches;
     }

@@ -1,7 +1,8 @@
-package io.gavel.engine;
+package io.gavel.engine.id;
 
 import io.gavel.engine.book.OrderPool;
-import io.gavel.engine.id.Ids;
+import io.gavel.engine.rule.Behaviour;
+import io.gavel.engine.rule.Limits;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
@@ -44,7 +45,7 @@ public final class Lineage
     // Each restore's number; 0 for those from before behaviour 13.
     private final IntArrayList numbers = new IntArrayList();
 
-    Lineage(final Behaviour behaviour, final OrderPool pool, final LongSupplier timeNs)
+    public Lineage(final Behaviour behaviour, final OrderPool pool, final LongSupplier timeNs)
     {
         this.behaviour = behaviour;
         this.pool = pool;
@@ -71,7 +72,7 @@ public final class Lineage
     }
 
     /** Begins an epoch now, behind an event and a count of trades. */
-    void begin(final long afterSeq, final long tradesBefore)
+    public void begin(final long afterSeq, final long tradesBefore)
     {
         if (null != skippedTrades)
         {
@@ -190,7 +191,7 @@ public final class Lineage
     }
 
     /** Takes the leader's number where that is higher. It begins no epoch, so nodes may have different ones. */
-    void onLeader(final int restoreNumber)
+    public void onLeader(final int restoreNumber)
     {
         if (isBehind(restoreNumber))
         {

@@ -1,4 +1,4 @@
-package io.gavel.engine;
+package io.gavel.engine.timer;
 
 /**
  * The timers that the state machine has asked for: one of each kind counts, for the earliest moment that is wanted.
@@ -33,7 +33,7 @@ public final class Timers
     private long sequence;
 
     /** Asks for a timer, unless an earlier one of its kind is asked for already. */
-    public void want(final int kind, final long deadlineNs, final EngineOutput output)
+    public void want(final int kind, final long deadlineNs, final TimerListener output)
     {
         if (0 == deadlinesNs[kind] || deadlineNs < deadlinesNs[kind])
         {
@@ -48,7 +48,7 @@ public final class Timers
     }
 
     /** A timer is due: gives its kind, which is to be asked for anew, or 0 where it is no longer asked for. */
-    int fired(final long timerId)
+    public int fired(final long timerId)
     {
         final int kind = (int)timerId & COUNT - 1;
         if (0 == deadlinesNs[kind] || timerId != ids[kind])

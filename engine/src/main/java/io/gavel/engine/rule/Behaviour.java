@@ -1,4 +1,4 @@
-package io.gavel.engine;
+package io.gavel.engine.rule;
 
 import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
@@ -50,7 +50,7 @@ public final class Behaviour
     private int leaderVersionMax = FIRST;
     private boolean isStrict;
 
-    Behaviour(final int versionMax)
+    public Behaviour(final int versionMax)
     {
         if (versionMax < FIRST)
         {
@@ -83,7 +83,7 @@ public final class Behaviour
     }
 
     /** A leader begins its term: newest version of its build, below 1 where the log does not say. */
-    void leaderVersionMax(final int knownUpTo)
+    public void leaderVersionMax(final int knownUpTo)
     {
         leaderVersionMax = Math.max(FIRST, knownUpTo);
     }
@@ -100,7 +100,7 @@ public final class Behaviour
     }
 
     /** The first entry of a log: a new venue has all rules of its first leader's build, and is strict if they allow. */
-    void beginVenue()
+    public void beginVenue()
     {
         activate(leaderVersionMax);
         isStrict = version >= SECOND;
