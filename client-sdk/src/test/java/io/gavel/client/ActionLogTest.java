@@ -4,6 +4,7 @@ import io.gavel.client.CorporateActionDesk.Payment;
 import io.gavel.client.query.InstrumentCache;
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.QueryDesk;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.rule.Behaviour;
 import io.gavel.mutation.MutationCheck;
 import io.gavel.schema.CorporateActionType;
@@ -44,7 +45,7 @@ class ActionLogTest
 
     private void begin(final int behaviour)
     {
-        venue.exchange().onNewLeadershipTerm(1, behaviour);
+        venue.exchange().onNewLeadershipTerm(1, behaviour, Restores.NONE);
         admin = new SimulatedClient(venue, 0).connected();
         admin.list("AAPL", "0.01", 1);
         operator = admin.client().operator();
@@ -251,7 +252,7 @@ class ActionLogTest
         }
         assertEquals(Map.of(), trader.now(trader.client().outsideIds()));
 
-        venue.exchange().onNewLeadershipTerm(2, Behaviour.EIGHTH);
+        venue.exchange().onNewLeadershipTerm(2, Behaviour.EIGHTH, Restores.NONE);
         done(operator.activateBehaviour(Behaviour.EIGHTH, Behaviour.EIGHTH));
         assertEquals(NONE, place(order("AAPL").knownActionId(0)));
         assertEquals(2, dividend());

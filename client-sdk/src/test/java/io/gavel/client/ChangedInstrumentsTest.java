@@ -1,6 +1,7 @@
 package io.gavel.client;
 
 import io.gavel.cluster.NodeBuild;
+import io.gavel.engine.id.Restores;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -40,7 +41,7 @@ class ChangedInstrumentsTest
 
     private void begin(final int behaviour)
     {
-        venue.exchange().onNewLeadershipTerm(1, behaviour);
+        venue.exchange().onNewLeadershipTerm(1, behaviour, Restores.NONE);
         admin = new SimulatedClient(venue, 0).connected();
         admin.list(SYMBOL, "0.01", 1);
         operator = admin.client().operator();
@@ -214,7 +215,7 @@ class ChangedInstrumentsTest
         assertInstanceOf(VersionMismatchException.class, refusal);
         assertTrue(refusal.getMessage().contains("is not ASCII, which needs behaviour 5"), refusal.getMessage());
 
-        venue.exchange().onNewLeadershipTerm(2, 5);
+        venue.exchange().onNewLeadershipTerm(2, 5, Restores.NONE);
         done(operator.activateBehaviour(5, 5));
         assertEquals("Überweisung Müller", admin.now(german.closeDay()).why());
     }

@@ -3,6 +3,7 @@ package io.gavel.client;
 import io.gavel.client.transport.Message;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.Exchange;
+import io.gavel.engine.id.Restores;
 import io.gavel.schema.AddAssetEncoder;
 import io.gavel.schema.CommandRejectDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -35,7 +36,7 @@ class NextSchemasCheck
     @BeforeEach
     void activateAllButTheNextRules()
     {
-        venue.exchange().onNewLeadershipTerm(0, NEXT);
+        venue.exchange().onNewLeadershipTerm(0, NEXT, Restores.NONE);
         for (int version = 2; version < NEXT; version++)
         {
             activate(version);

@@ -2,6 +2,7 @@ package io.gavel.client;
 
 import io.gavel.client.journal.SessionJournal;
 import io.gavel.cluster.NodeBuild;
+import io.gavel.engine.id.Restores;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.OrderCancelRequestEncoder;
 import io.gavel.schema.RejectReason;
@@ -46,7 +47,7 @@ class RestoredVenueTest
     {
         venue = new SimulatedVenue();
         beganNs += 1_000_000_000;
-        venue.exchange().onNewLeadershipTerm(beganNs, NodeBuild.newestBehaviour());
+        venue.exchange().onNewLeadershipTerm(beganNs, NodeBuild.newestBehaviour(), Restores.NONE);
         venue.letPass(beganNs);
         final SimulatedClient operator = new SimulatedClient(venue, 0).connected();
         operator.list(SYMBOL, "0.01", 1);

@@ -1,6 +1,7 @@
 package io.gavel.client;
 
 import io.gavel.cluster.NodeBuild;
+import io.gavel.engine.id.Restores;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
@@ -32,7 +33,7 @@ class ReusedSymbolTest
 
     private void begin(final int behaviour)
     {
-        venue.exchange().onNewLeadershipTerm(1, behaviour);
+        venue.exchange().onNewLeadershipTerm(1, behaviour, Restores.NONE);
         admin = new SimulatedClient(venue, 0).connected();
         admin.list("FB", "0.01", 1);
         operator = admin.client().operator();

@@ -3,6 +3,7 @@ package io.gavel.client;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.participant.ParticipantCredential;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 
 /**
  * The venue's state machine behind a log that never loses what it took, in this thread. What goes astray does so
@@ -32,7 +35,7 @@ final class SimulatedVenue implements EngineOutput, VenueSide
     {
         final long sessionId = nextSessionId++;
         outboxes.put(sessionId, new ArrayList<>());
-        exchange.onSessionOpened(sessionId, participantId, timeNs++);
+        exchange.onSessionOpened(sessionId, participantId, BY_PASSWORD, timeNs++);
         return sessionId;
     }
 
@@ -51,7 +54,8 @@ final class SimulatedVenue implements EngineOutput, VenueSide
             exchange = copy;
             timeNs += 2_000_000_000L;
             exchange.onNewLeadershipTerm(
-                timeNs++, NodeBuild.newestBehaviour(), copy.venue().lineage().events().restores().size() + 1);
+                timeNs++, NodeBuild.newestBehaviour(),
+                    Restores.leftOpen(copy.venue().lineage().events().restores().size() + 1));
         };
     }
 

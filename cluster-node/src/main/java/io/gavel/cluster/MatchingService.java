@@ -17,6 +17,7 @@ import io.gavel.cluster.metrics.SlowCommands;
 import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.id.Lineage;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.session.CommandBatch;
 import io.gavel.venue.Epochs;
 import org.agrona.CloseHelper;
@@ -243,7 +244,7 @@ final class MatchingService implements NodeService
             }
             final int epochBefore = exchange.venue().lineage().epoch();
             exchange.onNewLeadershipTerm(timestamp, NodeBuild.behaviourVersionMax(appVersion),
-                NodeBuild.restores(appVersion), NodeBuild.closedRestore(appVersion));
+                new Restores(NodeBuild.restores(appVersion), NodeBuild.closedRestore(appVersion)));
             final Epochs epochs = exchange.venue().lineage().events();
             if (epochBefore != epochs.current() && logPosition > logEndAtStart && timestamp >= bornNs)
             {

@@ -4,6 +4,7 @@ import io.gavel.cluster.config.NodeHeap;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.capacity.Capacity;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.rule.Behaviour;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
@@ -40,14 +41,14 @@ class NodeRoomTest
     @Test
     void shouldSayNothingUnderOlderRules()
     {
-        exchange.onNewLeadershipTerm(1, Behaviour.FIFTH - 1);
+        exchange.onNewLeadershipTerm(1, Behaviour.FIFTH - 1, Restores.NONE);
         assertFalse(logsNotice());
     }
 
     @Test
     void shouldTellTheCapacityOnceAndEachChangeOfTheDisk()
     {
-        exchange.onNewLeadershipTerm(1, Behaviour.FIFTH);
+        exchange.onNewLeadershipTerm(1, Behaviour.FIFTH, Restores.NONE);
         assertTrue(logsNotice());
         assertEquals(237 * MIB, capacity.bytes());
         assertFalse(logsNotice());

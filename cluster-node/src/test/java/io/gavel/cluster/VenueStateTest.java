@@ -1,5 +1,6 @@
 package io.gavel.cluster;
 
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -37,14 +38,14 @@ class VenueStateTest
         "operator-secret".toCharArray(), new byte[ScramSha256.SALT_LENGTH], ScramSha256.ITERATIONS));
     private final VenueState state =
         new VenueState(directory, new NodeStats(new StartTimes(0)), Behaviour.FIRST);
-    private final Exchange source = new Exchange(EngineOutput.NONE);
+    private final Exchange source = new Exchange(EngineOutput.NONE, Behaviour.FIRST);
 
     @BeforeEach
     void addParticipantAndTakeSnapshot()
     {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
         final MessageHeaderEncoder header = new MessageHeaderEncoder();
-        source.onSessionOpened(SESSION, 0, 1);
+        source.onSessionOpened(SESSION, 0, BY_PASSWORD, 1);
         final ResumeEncoder resume = new ResumeEncoder().wrapAndApplyHeader(buffer, 0, header);
         resume.correlationId(1).connectionId(0).lastReportSeq(0);
         source.onMessage(SESSION, buffer, 0, SchemaVersion.FIRST.rewrite(buffer, 0, resume.limit()), 2);

@@ -2,6 +2,7 @@ package io.gavel.engine;
 
 import io.gavel.cluster.metrics.TableUse;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.rule.Limits;
 import io.gavel.venue.Feature;
 import org.junit.jupiter.api.Test;
@@ -66,7 +67,7 @@ class BoundWarningsTest
         assertTrue(boundAt(0, "api_keys").contains("max:65536,"));
         assertTrue(boundAt(0, "epochs").contains("used:0,max:254,"));
 
-        small.exchange.onNewLeadershipTerm(1, MANY);
+        small.exchange.onNewLeadershipTerm(1, MANY, Restores.NONE);
         small.operate(seq -> new AdminEncoder(small.encoder).activateBehaviour(seq, MANY, MANY));
 
         assertTrue(boundAt(0, "participants").contains("max:" + Limits.CUSTOMERS_MAX + ","));

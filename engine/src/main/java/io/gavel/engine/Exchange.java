@@ -11,6 +11,7 @@ import io.gavel.engine.event.Indicatives;
 import io.gavel.engine.event.ReportEncoder;
 import io.gavel.engine.event.WorthWarnings;
 import io.gavel.engine.id.Lineage;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.market.Calendars;
 import io.gavel.engine.market.Phases;
 import io.gavel.engine.order.Trading;
@@ -104,12 +105,6 @@ public final class Exchange
         abstract void execute(Exchange of, Participant participant, Connection connection);
     }
 
-    /** An empty venue. */
-    public Exchange(final EngineOutput output)
-    {
-        this(output, Behaviour.FIRST);
-    }
-
     /**
      * An empty venue.
      *
@@ -141,11 +136,6 @@ public final class Exchange
         replies.countShardsBy(venue.shards()::count);
         snapshotWriter = new SnapshotWriter(venue, trading.massCancels(), indicatives);
         snapshotLoader = new SnapshotLoader(venue, output, trading, phases, connections);
-    }
-
-    public void onSessionOpened(final long sessionId, final int participantId, final long nowNs)
-    {
-        onSessionOpened(sessionId, participantId, StaffLogons.BY_PASSWORD, nowNs);
     }
 
     /** A client has logged on with a pass, or {@link StaffLogons#BY_PASSWORD}. Emits EmergencyLogon if it is one. */
@@ -322,33 +312,13 @@ public final class Exchange
 
     /**
      * A new leader begins its term: the first entry of the term in the log, on every node and on replay. Its clock may
-     * be behind the last leader's, and clients were without a leader until now.
+     * be behind the last leader's, and clients were without a leader until now. Emits EpochBegan if the
+     * leader's files have come through a restore that the venue has not seen yet.
      *
      * @param behaviourVersionMax newest rules that the new leader's build can execute, as the log says; 0 where it does
      *                            not say.
      */
-    public void onNewLeadershipTerm(final long nowNs, final int behaviourVersionMax)
-    {
-        onNewLeadershipTerm(nowNs, behaviourVersionMax, 0);
-    }
-
-    /**
-     * The same for a leader whose files may be restored ones. Emits EpochBegan for the first such term.
-     *
-     * @param restores that its files have come through; 0 where it does not know.
-     */
-    public void onNewLeadershipTerm(final long nowNs, final int behaviourVersionMax, final int restores)
-    {
-        onNewLeadershipTerm(nowNs, behaviourVersionMax, restores, 0);
-    }
-
-    /**
-     * The same for a leader whose files may be of a restore that leaves the venue closed.
-     *
-     * @param closedRestore which restore that is, from 1; 0 for none. A power cut hides it in the count of restores.
-     */
-    public void onNewLeadershipTerm(
-        final long nowNs, final int behaviourVersionMax, final int restores, final int closedRestore)
+    public void onNewLeadershipTerm(final long nowNs, final int behaviourVersionMax, final Restores restores)
     {
         venue.behaviour().leaderVersionMax(behaviourVersionMax);
         final boolean isNew = 0 == venue.timeNs();
@@ -360,11 +330,11 @@ public final class Exchange
         }
         final Lineage lineage = venue.lineage();
         lineage.name(venue.timeNs());
-        if (0 != lineage.venueId() && restores > lineage.events().restores().size())
+        if (0 != lineage.venueId() && restores.count() > lineage.events().restores().size())
         {
             final int previous = lineage.epoch();
             shards.onRestore();
-            awaitOperator(restores, closedRestore == lineage.events().restores().size() + 1);
+            awaitOperator(restores.count(), restores.closedRestore() == lineage.events().restores().size() + 1);
             lineage.begin(venue.eventSeq(), venue.matchId());
             events.begin(new EpochBeganEncoder()).venueId(lineage.venueId()).epoch(lineage.epoch())
                 .previousEpoch(previous);

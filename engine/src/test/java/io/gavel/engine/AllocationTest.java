@@ -1,6 +1,7 @@
 package io.gavel.engine;
 
 import com.sun.management.ThreadMXBean;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.participant.ClOrdIdHistory;
 import io.gavel.engine.rule.Behaviour;
 import io.gavel.schema.LimitType;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import java.lang.management.ManagementFactory;
 import java.util.Map;
 
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -69,7 +71,7 @@ class AllocationTest
     @Test
     void shouldAllocateNothingUnderTheNewestRulesWithCapacityLimitsAndFees()
     {
-        exchange.onNewLeadershipTerm(++nowNs, Behaviour.NEWEST);
+        exchange.onNewLeadershipTerm(++nowNs, Behaviour.NEWEST, Restores.NONE);
         exchange.venue().capacity().bytes(1L << 30);
         setUp();
         final AdminEncoder admin = new AdminEncoder(encoder);
@@ -89,7 +91,7 @@ class AllocationTest
     @Test
     void shouldAllocateNothingForOrdersWithRequiredParties()
     {
-        exchange.onNewLeadershipTerm(++nowNs, Behaviour.NEWEST);
+        exchange.onNewLeadershipTerm(++nowNs, Behaviour.NEWEST, Restores.NONE);
         setUp();
         send(1, new AdminEncoder(encoder).setLimit(8, Scope.PARTICIPANT, 1, 0, LimitType.CL_ORD_ID_WINDOW, ROUNDS, 0));
         send(1, SchemaMessage.named("SetRequiredTerms")
@@ -145,7 +147,7 @@ class AllocationTest
 
     private void setUp()
     {
-        exchange.onSessionOpened(1, 0, 0);
+        exchange.onSessionOpened(1, 0, BY_PASSWORD, 0);
         send(1, encoder.resume(0, 0));
         send(1, encoder.addAsset(1, "USD", 4));
         send(1, encoder.addAsset(2, "AAPL", 0));
@@ -154,7 +156,7 @@ class AllocationTest
         send(1, encoder.addAccount(5, 1));
         send(1, encoder.adjustBalance(6, 1, 1, 1L << 50));
         send(1, encoder.adjustBalance(7, 1, 2, 1L << 50));
-        exchange.onSessionOpened(2, 1, 0);
+        exchange.onSessionOpened(2, 1, BY_PASSWORD, 0);
         send(2, encoder.resume(0, 0));
     }
 

@@ -1,9 +1,11 @@
 package io.gavel.engine;
 
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.engine.rule.UnknownBehaviour;
@@ -39,7 +41,7 @@ class BehaviourTest
 
         private void open(final int participant)
         {
-            exchange.onSessionOpened(1 + participant, participant, nowNs);
+            exchange.onSessionOpened(1 + participant, participant, BY_PASSWORD, nowNs);
             exchange.onMessage(1 + participant, encoder.buffer, 0, encoder.resume(0, 0), nowNs);
         }
 
@@ -55,7 +57,7 @@ class BehaviourTest
 
         private void activate()
         {
-            exchange.onNewLeadershipTerm(nowNs, NEXT);
+            exchange.onNewLeadershipTerm(nowNs, NEXT, Restores.NONE);
             send(0, admin.activateBehaviour(seq(0), NEXT, NEXT));
         }
 
@@ -82,9 +84,9 @@ class BehaviourTest
         {
             // The leader's build says nothing, then too little, then the command does.
             venue.send(0, venue.admin.activateBehaviour(venue.seq(0), 2, 2));
-            venue.exchange.onNewLeadershipTerm(venue.nowNs, 0);
+            venue.exchange.onNewLeadershipTerm(venue.nowNs, 0, Restores.NONE);
             venue.send(0, venue.admin.activateBehaviour(venue.seq(0), 2, 2));
-            venue.exchange.onNewLeadershipTerm(venue.nowNs, 2);
+            venue.exchange.onNewLeadershipTerm(venue.nowNs, 2, Restores.NONE);
             venue.send(0, venue.admin.activateBehaviour(venue.seq(0), 2, 1));
             venue.send(0, venue.admin.activateBehaviour(venue.seq(0), 99, 99));
             venue.send(0, venue.encoder.hashState(venue.seq(0)));

@@ -3,6 +3,7 @@ package io.gavel.engine;
 import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.participant.ClOrdIdHistory;
 import io.gavel.engine.query.Queries;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.rule.Limits;
 import io.gavel.engine.timer.Timers;
 import io.gavel.schema.Role;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -48,12 +50,12 @@ class BoundsTest
         {
             timers.add(timerId);
         }
-    });
+    }, Behaviour.FIRST);
     private final CommandEncoder encoder = new CommandEncoder();
 
     private void setUp()
     {
-        exchange.onSessionOpened(1, 0, 0);
+        exchange.onSessionOpened(1, 0, BY_PASSWORD, 0);
         send(1, encoder.resume(0, 0));
         send(1, encoder.addAsset(1, "USD", 4));
         send(1, encoder.addAsset(2, "AAPL", 0));
@@ -62,7 +64,7 @@ class BoundsTest
         send(1, encoder.addAccount(5, 1));
         send(1, encoder.adjustBalance(6, 1, 1, 1_000_000_000));
         send(1, encoder.adjustBalance(7, 1, 2, 1_000_000));
-        exchange.onSessionOpened(2, 1, 0);
+        exchange.onSessionOpened(2, 1, BY_PASSWORD, 0);
         send(2, encoder.resume(0, 0));
     }
 

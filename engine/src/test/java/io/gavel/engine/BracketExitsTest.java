@@ -52,7 +52,7 @@ class BracketExitsTest
     @Test
     void shouldGiveAHundredThousandBracketsTheirExitsAndTriggerThemInOrderAfterARestart()
     {
-        small.notice(new NodeNotice(128 << 20, 128 << 20, false));
+        small.notice(new NodeNotice(128 << 20, 128 << 20, false, NodeNotice.NO_RESTORE));
         for (int i = 0; i < MANY; i++)
         {
             accept(trader, bracket(0 == i % 10 ? 0 : PRICE + 1 + i % 1_000, PRICE - 1 - i * 7_919L % MANY));
@@ -96,7 +96,7 @@ class BracketExitsTest
     @Test
     void shouldLetExitsWaitOutsideABookThatHasNoRoom()
     {
-        small.notice(new NodeNotice(8 << 20, 8 << 20, false));
+        small.notice(new NodeNotice(8 << 20, 8 << 20, false, NodeNotice.NO_RESTORE));
         // Each take profit needs pages of its own, and far more than there is room for.
         final int count = 4_000;
         for (long i = 1; i <= count; i++)

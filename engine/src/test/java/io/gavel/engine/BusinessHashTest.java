@@ -1,8 +1,10 @@
 package io.gavel.engine;
 
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.gavel.engine.id.Restores;
 import org.junit.jupiter.api.Test;
 
 /** The hash that proves a restore: the same however often one asks, and another one where anything was moved. */
@@ -45,11 +47,11 @@ class BusinessHashTest
         long state = exchange.stateHash();
         for (long session = ASKING; session < ASKING + 3; session++)
         {
-            exchange.onSessionOpened(session, 0, ++nowNs);
+            exchange.onSessionOpened(session, 0, BY_PASSWORD, ++nowNs);
             send(exchange, session, encoder.resume(0, 0));
             send(exchange, session, encoder.hashState(seq(exchange)));
             exchange.onSessionClosed(session, ++nowNs);
-            exchange.onNewLeadershipTerm(++nowNs, BehaviourTest.NEXT);
+            exchange.onNewLeadershipTerm(++nowNs, BehaviourTest.NEXT, Restores.NONE);
             assertEquals(business, exchange.businessHash());
             assertNotEquals(state, exchange.stateHash());
             state = exchange.stateHash();
@@ -63,7 +65,7 @@ class BusinessHashTest
     {
         final Exchange exchange = trade();
         final long business = exchange.businessHash();
-        exchange.onSessionOpened(ASKING, 0, ++nowNs);
+        exchange.onSessionOpened(ASKING, 0, BY_PASSWORD, ++nowNs);
         send(exchange, ASKING, encoder.resume(0, 0));
         assertEquals(business, exchange.businessHash());
         send(exchange, ASKING, encoder.adjustBalance(seq(exchange), 1, 1, 1));

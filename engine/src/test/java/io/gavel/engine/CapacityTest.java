@@ -3,6 +3,7 @@ package io.gavel.engine;
 import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.rule.Behaviour;
 import io.gavel.process.Jvm;
 import io.gavel.schema.OrdType;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 import static io.gavel.engine.SmallVenue.OPERATOR;
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 import static io.gavel.schema.RejectReason.CL_ORD_IDS_FULL;
 import static io.gavel.schema.RejectReason.DISK_FULL;
 import static io.gavel.schema.RejectReason.DUPLICATE_CL_ORD_ID;
@@ -96,7 +98,7 @@ class CapacityTest
         assertEquals(CL_ORD_IDS_FULL,
             small.send(heavy, small.encoder.replace(small.seq(heavy), 0, "first", "more", 6, 100)));
         assertEquals(NONE, small.send(heavy, small.encoder.replace(small.seq(heavy), 0, "first", "less", 4, 100)));
-        small.exchange.onSessionOpened(-1, heavy, 1);
+        small.exchange.onSessionOpened(-1, heavy, BY_PASSWORD, 1);
         small.send(-1, small.encoder.resume(0, 1));
         assertEquals(-1, small.venue().participants().get(heavy).connection(1).ownerSessionId());
     }
@@ -118,7 +120,7 @@ class CapacityTest
         assertEquals(NONE, small.setCapacity(OPERATOR, 2 * CAPACITY));
         assertEquals(NONE, small.buy(trader, 100, GTC));
 
-        small.notice(new NodeNotice(CAPACITY, CAPACITY, false));
+        small.notice(new NodeNotice(CAPACITY, CAPACITY, false, NodeNotice.NO_RESTORE));
         assertEquals(2 * CAPACITY, small.venue().capacity().bytes(), "only the first leader sets it");
     }
 
@@ -167,10 +169,10 @@ class CapacityTest
         final int trader = old.addTrader();
         assertEquals(NONE, old.buy(trader, 100, IOC, "morning1"));
         assertEquals(RejectReason.INVALID_LIMIT, old.window(trader, 10));
-        old.notice(new NodeNotice(CAPACITY, CAPACITY, true));
+        old.notice(new NodeNotice(CAPACITY, CAPACITY, true, NodeNotice.NO_RESTORE));
         assertEquals(0, old.venue().capacity().bytes());
 
-        old.exchange.onNewLeadershipTerm(1, Behaviour.FIFTH);
+        old.exchange.onNewLeadershipTerm(1, Behaviour.FIFTH, Restores.NONE);
         assertEquals(NONE, old.send(OPERATOR,
             new AdminEncoder(old.encoder).activateBehaviour(old.seq(OPERATOR), Behaviour.FIFTH, Behaviour.FIFTH)));
         assertEquals(NONE, old.buy(trader, 100, IOC, "noon1"));
@@ -188,14 +190,14 @@ class CapacityTest
         final int trader = small.addTrader();
         small.order.lots = 5;
         assertEquals(NONE, small.buy(trader, 100, GTC, "open"));
-        small.notice(new NodeNotice(CAPACITY, CAPACITY, true));
+        small.notice(new NodeNotice(CAPACITY, CAPACITY, true, NodeNotice.NO_RESTORE));
         small.restart();
 
         assertEquals(DISK_FULL, small.buy(trader, 100, IOC));
         assertEquals(DISK_FULL, small.send(trader, small.encoder.replace(small.seq(trader), 0, "open", "", 5, 101)));
         assertEquals(NONE, small.send(trader, small.encoder.replace(small.seq(trader), 0, "open", "", 4, 100)));
         assertEquals(NONE, small.send(trader, small.encoder.cancel(small.seq(trader), 0, "open")));
-        small.notice(new NodeNotice(CAPACITY, CAPACITY, false));
+        small.notice(new NodeNotice(CAPACITY, CAPACITY, false, NodeNotice.NO_RESTORE));
         assertEquals(NONE, small.buy(trader, 100, IOC));
     }
 

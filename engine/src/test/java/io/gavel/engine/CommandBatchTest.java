@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.session.CommandBatch;
 import io.gavel.schema.Side;
@@ -15,6 +16,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -168,7 +170,7 @@ class CommandBatchTest
         @Override
         public void onOpen(final long sessionId, final int participantId, final long nowNs)
         {
-            both((exchange) -> exchange.onSessionOpened(sessionId, participantId, nowNs));
+            both((exchange) -> exchange.onSessionOpened(sessionId, participantId, BY_PASSWORD, nowNs));
         }
 
         @Override
@@ -186,7 +188,7 @@ class CommandBatchTest
         @Override
         public void onNewTerm(final long nowNs, final int behaviourVersionMax, final int restores)
         {
-            both((exchange) -> exchange.onNewLeadershipTerm(nowNs, behaviourVersionMax, restores));
+            both((exchange) -> exchange.onNewLeadershipTerm(nowNs, behaviourVersionMax, Restores.leftOpen(restores)));
         }
     }
 }

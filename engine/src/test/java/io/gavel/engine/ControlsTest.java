@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.timer.Timers;
@@ -211,9 +212,10 @@ class ControlsTest
         small.operate((seq) -> length(new AddShardEncoder().wrapAndApplyHeader(blank(), 0, new MessageHeaderEncoder())
             .clientSeq(seq).venueId(7).slotRanges(1).why("test").members("127.0.0.1:20100")));
         step(ShardStepType.CONFIRM_COPIES, 1);
-        small.exchange.onNewLeadershipTerm(small.venue().timeNs() + Duration.ofSeconds(4).toNanos(), behaviour, 0);
+        small.exchange.onNewLeadershipTerm(
+            small.venue().timeNs() + Duration.ofSeconds(4).toNanos(), behaviour, Restores.NONE);
         phase(TradingPhase.POST_CLOSE);
-        small.exchange.onNewLeadershipTerm(small.venue().timeNs(), behaviour, 1);
+        small.exchange.onNewLeadershipTerm(small.venue().timeNs(), behaviour, Restores.leftOpen(1));
         small.exchange.onTimer(Timers.PULSE, small.venue().timeNs());
         assertEquals(0, small.venue().matchId());
 
@@ -274,7 +276,7 @@ class ControlsTest
         if (Control.RESTORE == control)
         {
             step(ShardStepType.CONFIRM_COPIES, 1);
-            small.exchange.onNewLeadershipTerm(2, behaviour, 1);
+            small.exchange.onNewLeadershipTerm(2, behaviour, Restores.leftOpen(1));
         }
         small.reports = (report) ->
         {

@@ -10,6 +10,7 @@ import io.gavel.engine.account.ActionLog;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.rule.Limits;
 import io.gavel.engine.snapshot.FrozenSnapshot;
@@ -91,7 +92,7 @@ class CorporateActionSlicesTest
     {
         small.venue().capacity().measure(small.venue());
         final long bytes = small.venue().capacity().usedBytes() + (HOLDERS - 1L) * Table.BALANCE_BYTES;
-        small.notice(new NodeNotice(bytes, bytes, false));
+        small.notice(new NodeNotice(bytes, bytes, false, NodeNotice.NO_RESTORE));
 
         assertEquals(RejectReason.TOO_MANY,
             small.send(OPERATOR, admin.dividend(seq(), SHARE, BigDecimal.ONE, 0, PAYER)));
@@ -174,7 +175,7 @@ class CorporateActionSlicesTest
         activateLog();
         small.venue().capacity().measure(small.venue());
         final long bytes = small.venue().capacity().usedBytes() + Table.ACTION_BYTES;
-        small.notice(new NodeNotice(bytes, bytes, false));
+        small.notice(new NodeNotice(bytes, bytes, false, NodeNotice.NO_RESTORE));
 
         assertEquals(RejectReason.TOO_MANY, small.send(OPERATOR, admin.rename(seq(), SHARE, "NEW")));
         assertEquals(1_100, small.venue().orders().openCount());
@@ -200,7 +201,7 @@ class CorporateActionSlicesTest
 
     private RejectReason activateLog()
     {
-        small.exchange.onNewLeadershipTerm(1, Behaviour.EIGHTH);
+        small.exchange.onNewLeadershipTerm(1, Behaviour.EIGHTH, Restores.NONE);
         small.send(OPERATOR, admin.activateBehaviour(seq(), Behaviour.SEVENTH, Behaviour.EIGHTH));
         return small.send(OPERATOR, admin.activateBehaviour(seq(), Behaviour.EIGHTH, Behaviour.EIGHTH));
     }
@@ -217,7 +218,7 @@ class CorporateActionSlicesTest
         for (; small.venue().corporateAction().isUnderWay; slices++)
         {
             small.restart();
-            small.exchange.onNewLeadershipTerm(1, Behaviour.SIXTH);
+            small.exchange.onNewLeadershipTerm(1, Behaviour.SIXTH, Restores.NONE);
             assertFrozen();
             small.exchange.onTimer(small.venue().timers().id(Timers.MASS_CANCELS), 1);
             small.exchange.onTimer(small.venue().timers().id(Timers.CORPORATE_ACTION), 1);

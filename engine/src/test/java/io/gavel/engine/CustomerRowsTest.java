@@ -3,6 +3,7 @@ package io.gavel.engine;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.risk.EmptyBalances;
 import io.gavel.engine.risk.Exposures;
@@ -54,7 +55,7 @@ class CustomerRowsTest
 
     private void activate(final int behaviour)
     {
-        small.exchange.onNewLeadershipTerm(1, behaviour);
+        small.exchange.onNewLeadershipTerm(1, behaviour, Restores.NONE);
         small.operate((seq) -> admin.activateBehaviour(seq, behaviour, behaviour));
     }
 
@@ -264,7 +265,7 @@ class CustomerRowsTest
         frozen.reserve(Long.MAX_VALUE);
         final long before = THREADS.getCurrentThreadAllocatedBytes();
         small.exchange.freezeSnapshot(frozen);
-        small.exchange.onNewLeadershipTerm(1, BEHAVIOUR);
+        small.exchange.onNewLeadershipTerm(1, BEHAVIOUR, Restores.NONE);
         small.venue().beginDay(1);
         return THREADS.getCurrentThreadAllocatedBytes() - before;
     }

@@ -1,6 +1,7 @@
 package io.gavel.engine;
 
 import com.sun.management.ThreadMXBean;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.participant.FirstIds;
 import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.rule.Limits;
@@ -162,7 +163,7 @@ final class CustomerVenue
         final long hash = exchange.stateHash();
         time("freeze", () -> exchange.freezeSnapshot(frozen));
         time("roll", () -> customers.small.operate(customers.encoder::closeDay));
-        time("new term", () -> exchange.onNewLeadershipTerm(1, Behaviour.NEWEST));
+        time("new term", () -> exchange.onNewLeadershipTerm(1, Behaviour.NEWEST, Restores.NONE));
         time("save", () -> FullVenue.save(frozen::write, file));
 
         return new Saved(hash, (heapBytes[1] - heapBytes[0]) / half);

@@ -1,6 +1,9 @@
 package io.gavel.engine;
 
+import io.gavel.engine.id.Restores;
 import org.agrona.DirectBuffer;
+
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 
 /** Inputs go to an exchange as they come. */
 class DirectInput implements RandomFlow.Input
@@ -15,7 +18,7 @@ class DirectInput implements RandomFlow.Input
     @Override
     public void onOpen(final long sessionId, final int participantId, final long nowNs)
     {
-        exchange.onSessionOpened(sessionId, participantId, nowNs);
+        exchange.onSessionOpened(sessionId, participantId, BY_PASSWORD, nowNs);
     }
 
     @Override
@@ -39,6 +42,6 @@ class DirectInput implements RandomFlow.Input
     @Override
     public void onNewTerm(final long nowNs, final int behaviourVersionMax, final int restores)
     {
-        exchange.onNewLeadershipTerm(nowNs, behaviourVersionMax, restores);
+        exchange.onNewLeadershipTerm(nowNs, behaviourVersionMax, Restores.leftOpen(restores));
     }
 }

@@ -1,6 +1,7 @@
 package io.gavel.engine;
 
 import io.gavel.engine.book.OrderBook;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.rule.Behaviour;
@@ -19,6 +20,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 
 /**
  * An engine that executes the commands of the naive venue in one instrument, for accounts that have more money and
@@ -47,7 +50,7 @@ final class DrivenVenue implements VenueCommand.Handler
         final RecordedOutput output = new RecordedOutput();
         output.consumer = reports::onEvent;
         exchange = new Exchange(output, Behaviour.NEWEST);
-        exchange.onNewLeadershipTerm(nowNs(), Behaviour.NEWEST);
+        exchange.onNewLeadershipTerm(nowNs(), Behaviour.NEWEST, Restores.NONE);
         open(0);
         send(0, encoder.addAsset(seq(0), "USD", 4));
         send(0, encoder.addAsset(seq(0), "ACME", 0));
@@ -301,7 +304,7 @@ final class DrivenVenue implements VenueCommand.Handler
 
     private void open(final int participant)
     {
-        exchange.onSessionOpened(session(participant), participant, nowNs());
+        exchange.onSessionOpened(session(participant), participant, BY_PASSWORD, nowNs());
         send(participant, encoder.resume(0, 0));
     }
 

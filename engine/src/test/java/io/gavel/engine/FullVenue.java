@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import static io.gavel.engine.SmallVenue.OPERATOR;
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 import static io.gavel.schema.RejectReason.NONE;
 import static io.gavel.schema.TimeInForce.GTC;
 import static io.gavel.schema.TimeInForce.IOC;
@@ -108,7 +109,7 @@ final class FullVenue
         assertEquals(NONE, small.send(OPERATOR, new AdminEncoder(small.encoder).halt(small.seq(OPERATOR), 0)));
         assertEquals(NONE, small.send(OPERATOR, small.encoder.adjustBalance(small.seq(OPERATOR), 1, 1, -1)));
         assertEquals(NONE, small.window(1, 100));
-        small.exchange.onSessionOpened(-1, OPERATOR, 1);
+        small.exchange.onSessionOpened(-1, OPERATOR, BY_PASSWORD, 1);
         small.send(-1, small.encoder.resume(0, 1));
         assertEquals(-1, small.venue().participants().get(OPERATOR).connection(1).ownerSessionId());
         System.out.println("restarted");

@@ -273,7 +273,7 @@ final class FundingFlow
     private Destination destination(final int trader)
     {
         final List<Destination> own = custody().destinations().of(trader);
-        return own.isEmpty() || 0 == dice(20) ? new Destination(asset(), address(), tag(), 0) : any(own);
+        return own.isEmpty() || 0 == dice(20) ? new Destination(asset(), address(), tag(), 0, false) : any(own);
     }
 
     private void deposit()

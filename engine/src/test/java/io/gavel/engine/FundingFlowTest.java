@@ -3,6 +3,7 @@ package io.gavel.engine;
 import io.gavel.engine.account.Payment;
 import io.gavel.engine.account.Payments;
 import io.gavel.engine.funding.Forgetting;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
@@ -30,6 +31,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -177,7 +179,7 @@ class FundingFlowTest
         @Override
         public void onOpen(final long sessionId, final int participantId, final long nowNs)
         {
-            add((to) -> to.apply((each) -> each.onSessionOpened(sessionId, participantId, nowNs)));
+            add((to) -> to.apply((each) -> each.onSessionOpened(sessionId, participantId, BY_PASSWORD, nowNs)));
         }
 
         @Override
@@ -203,7 +205,8 @@ class FundingFlowTest
         @Override
         public void onNewTerm(final long nowNs, final int behaviourVersionMax, final int restores)
         {
-            add((to) -> to.apply((each) -> each.onNewLeadershipTerm(nowNs, behaviourVersionMax, restores)));
+            add((to) -> to.apply(
+                (each) -> each.onNewLeadershipTerm(nowNs, behaviourVersionMax, Restores.leftOpen(restores))));
         }
 
         private void add(final Consumer<Run> input)

@@ -1,6 +1,7 @@
 package io.gavel.engine;
 
 import io.gavel.engine.funding.Forgetting;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.participant.ParticipantCredential;
 import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.snapshot.SnapshotOutput;
@@ -23,6 +24,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 
 /**
  * Runs the lines of a script against an exchange, and writes down what comes out. These are the kinds of lines:
@@ -122,7 +125,8 @@ public final class GoldenScript implements EngineOutput
             case "#" ->
             {
             }
-            case "open" -> exchange.onSessionOpened(Long.parseLong(words[1]), Integer.parseInt(words[2]), nowNs);
+            case "open" -> exchange.onSessionOpened(
+                Long.parseLong(words[1]), Integer.parseInt(words[2]), BY_PASSWORD, nowNs);
             // The pass whose stored key is all zeros has the id 1.
             case "open-by-pass" ->
                 exchange.onSessionOpened(Long.parseLong(words[1]), Integer.parseInt(words[2]), 1, nowNs);
@@ -140,9 +144,10 @@ public final class GoldenScript implements EngineOutput
             }
             case "write" -> written = words[1];
             case "term" -> beginTerm(words);
-            case "restore" -> exchange.onNewLeadershipTerm(nowNs, behaviourMax, Integer.parseInt(words[1]));
+            case "restore" -> exchange.onNewLeadershipTerm(
+                nowNs, behaviourMax, Restores.leftOpen(Integer.parseInt(words[1])));
             case "restore-closed" -> exchange.onNewLeadershipTerm(
-                nowNs, behaviourMax, Integer.parseInt(words[1]), Integer.parseInt(words[2]));
+                nowNs, behaviourMax, new Restores(Integer.parseInt(words[1]), Integer.parseInt(words[2])));
             default -> send(Long.parseLong(words[0]), words);
         }
         if ("nothing".equals(written))
@@ -170,7 +175,7 @@ public final class GoldenScript implements EngineOutput
     {
         if (0 == venue().timeNs() && !PREPARATIONS.contains(firstWord))
         {
-            exchange.onNewLeadershipTerm(nowNs, behaviourMax);
+            exchange.onNewLeadershipTerm(nowNs, behaviourMax, Restores.NONE);
         }
     }
 
@@ -179,7 +184,7 @@ public final class GoldenScript implements EngineOutput
         final int usualBehaviour = isAtNewestBehaviour ? behaviourMax : Behaviour.FIRST;
         final int leadersBehaviour = words.length > 1 ? Integer.parseInt(words[1]) : usualBehaviour;
         final int restores = words.length > 2 ? Integer.parseInt(words[2]) : 0;
-        exchange.onNewLeadershipTerm(nowNs, leadersBehaviour, restores);
+        exchange.onNewLeadershipTerm(nowNs, leadersBehaviour, Restores.leftOpen(restores));
     }
 
     /** Writes the records of a snapshot. */

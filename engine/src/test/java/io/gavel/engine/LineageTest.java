@@ -4,6 +4,7 @@ import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.capacity.Table;
 import io.gavel.engine.id.Lineage;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.rule.Limits;
 import io.gavel.schema.RejectReason;
@@ -154,7 +155,7 @@ class LineageTest
     private void pass(final long seconds)
     {
         nowNs += seconds * SECOND_NS;
-        small.exchange.onNewLeadershipTerm(nowNs, BEHAVIOUR);
+        small.exchange.onNewLeadershipTerm(nowNs, BEHAVIOUR, Restores.NONE);
     }
 
     private void restore(final Exchange from, final int number)
@@ -166,7 +167,7 @@ class LineageTest
     private void lead(final int restores, final int number)
     {
         nowNs += SECOND_NS;
-        small.exchange.onNewLeadershipTerm(nowNs, BEHAVIOUR, restores);
+        small.exchange.onNewLeadershipTerm(nowNs, BEHAVIOUR, Restores.leftOpen(restores));
         small.notice(new NodeNotice(1L << 30, 1L << 30, false, number));
         small.send(OPERATOR, small.encoder.resume(0, 0));
     }

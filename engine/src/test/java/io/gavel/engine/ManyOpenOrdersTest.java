@@ -1,8 +1,10 @@
 package io.gavel.engine;
 
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
@@ -22,7 +24,7 @@ class ManyOpenOrdersTest implements EngineOutput
 {
     private static final int RESTING = 9_000;
 
-    private final Exchange exchange = new Exchange(this);
+    private final Exchange exchange = new Exchange(this, Behaviour.FIRST);
     private final CommandEncoder encoder = new CommandEncoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ExecutionReportDecoder report = new ExecutionReportDecoder();
@@ -34,7 +36,7 @@ class ManyOpenOrdersTest implements EngineOutput
 
     ManyOpenOrdersTest()
     {
-        exchange.onSessionOpened(1, 0, 1);
+        exchange.onSessionOpened(1, 0, BY_PASSWORD, 1);
         send(1, encoder.resume(0, 0));
         send(1, encoder.addAsset(++operatorSeq, "USD", 4));
         send(1, encoder.addAsset(++operatorSeq, "AAPL", 0));
@@ -42,7 +44,7 @@ class ManyOpenOrdersTest implements EngineOutput
         send(1, encoder.addParticipant(++operatorSeq, "alice", Role.TRADER, 4096));
         send(1, encoder.addAccount(++operatorSeq, 1));
         send(1, encoder.adjustBalance(++operatorSeq, 1, 1, 1_000_000_000));
-        exchange.onSessionOpened(2, 1, 1);
+        exchange.onSessionOpened(2, 1, BY_PASSWORD, 1);
         send(2, encoder.resume(0, 0));
         for (int i = 1; i <= RESTING; i++)
         {

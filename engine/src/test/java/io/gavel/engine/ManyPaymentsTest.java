@@ -2,6 +2,7 @@ package io.gavel.engine;
 
 import io.gavel.engine.account.Payments;
 import io.gavel.engine.funding.Forgetting;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -64,7 +66,7 @@ class ManyPaymentsTest implements EngineOutput
         final int count = Forgetting.KEPT_MAX + 3 * Forgetting.SLICE;
         deposit(0, count, PaymentStatus.CREDITED);
         assertEquals(count, payments().wholeCount());
-        exchange.onNewLeadershipTerm(1, NEWEST);
+        exchange.onNewLeadershipTerm(1, NEWEST, Restores.NONE);
         done(OPERATOR, "ActivateBehaviour behaviourVersion=18 knownUpTo=" + NEWEST);
 
         deposit(0, 1, PaymentStatus.CREDITED);
@@ -147,10 +149,10 @@ class ManyPaymentsTest implements EngineOutput
 
     private void setUp(final int behaviour)
     {
-        exchange.onNewLeadershipTerm(1, behaviour);
+        exchange.onNewLeadershipTerm(1, behaviour, Restores.NONE);
         for (int id = OPERATOR; id <= VAULT; id++)
         {
-            exchange.onSessionOpened(id, id, 1);
+            exchange.onSessionOpened(id, id, BY_PASSWORD, 1);
             exchange.onMessage(id, encoder.buffer, 0, encoder.resume(0, 0), 1);
             done(OPERATOR,
                 "AddParticipant iterations=4096 name=p" + id + " role=" + (0 == id ? "TRADER" : "CUSTODIAN"));

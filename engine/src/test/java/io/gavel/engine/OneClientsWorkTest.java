@@ -1,9 +1,11 @@
 package io.gavel.engine;
 
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.engine.participant.ParticipantCredential;
+import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.rule.Limits;
 import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.Session;
@@ -28,7 +30,7 @@ class OneClientsWorkTest implements EngineOutput
     private final MessageText text = new MessageText();
     private final List<String> messages = new ArrayList<>();
     private final Set<Long> pendingTimers = new TreeSet<>();
-    private final Exchange exchange = new Exchange(this);
+    private final Exchange exchange = new Exchange(this, Behaviour.FIRST);
     private final CommandEncoder encoder = new CommandEncoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private int timedOut;
@@ -38,7 +40,7 @@ class OneClientsWorkTest implements EngineOutput
 
     OneClientsWorkTest()
     {
-        exchange.onSessionOpened(1, 0, nowNs);
+        exchange.onSessionOpened(1, 0, BY_PASSWORD, nowNs);
         send(1, encoder.resume(0, 0));
         send(1, encoder.addAsset(++operatorSeq, "USD", 4));
         send(1, encoder.addAsset(++operatorSeq, "AAPL", 0));
@@ -46,7 +48,7 @@ class OneClientsWorkTest implements EngineOutput
         send(1, encoder.addParticipant(++operatorSeq, "alice", Role.TRADER, 4096));
         send(1, encoder.addAccount(++operatorSeq, 1));
         send(1, encoder.adjustBalance(++operatorSeq, 1, 1, 1_000_000));
-        exchange.onSessionOpened(2, 1, nowNs);
+        exchange.onSessionOpened(2, 1, BY_PASSWORD, nowNs);
         send(2, encoder.resume(0, 0));
     }
 
@@ -116,7 +118,7 @@ class OneClientsWorkTest implements EngineOutput
             {
                 send(1, encoder.addParticipant(++operatorSeq, "trader" + participantId, Role.TRADER, 4096));
             }
-            exchange.onSessionOpened(100 + i, participantId, nowNs);
+            exchange.onSessionOpened(100 + i, participantId, BY_PASSWORD, nowNs);
             send(100 + i, encoder.resume(0, connectionId));
             send(100 + i, encoder.cancelOnDisconnect(1, Connections.GRACE_MIN_NS));
         }

@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.rule.Behaviour;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.QueryRejectDecoder;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
@@ -161,7 +163,7 @@ class OutsideRolesTest implements EngineOutput
     // The system has an account with money, as a former trader would.
     private void setUp(final Role role)
     {
-        exchange.onNewLeadershipTerm(1, Behaviour.NEWEST);
+        exchange.onNewLeadershipTerm(1, Behaviour.NEWEST, Restores.NONE);
         connect(OPERATOR);
         for (final Role each : List.of(Role.TRADER, Role.GATEWAY, role, Role.CUSTODIAN))
         {
@@ -179,7 +181,7 @@ class OutsideRolesTest implements EngineOutput
 
     private void connect(final int participantId)
     {
-        exchange.onSessionOpened(participantId, participantId, 1);
+        exchange.onSessionOpened(participantId, participantId, BY_PASSWORD, 1);
         exchange.onMessage(participantId, encoder.buffer, 0, encoder.resume(0, 0), 1);
     }
 

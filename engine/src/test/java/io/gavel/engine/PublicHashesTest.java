@@ -4,6 +4,7 @@ import static io.gavel.engine.SmallVenue.OPERATOR;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.participant.StaffLogons;
 import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.timer.Timers;
@@ -95,7 +96,7 @@ class PublicHashesTest
         assertNotEquals(shown(venues.get(0)), shown(venues.get(1)), "an old log replays as it was");
         for (final SmallVenue venue : venues)
         {
-            venue.exchange.onNewLeadershipTerm(1, Behaviour.EIGHTH);
+            venue.exchange.onNewLeadershipTerm(1, Behaviour.EIGHTH, Restores.NONE);
             assertEquals(RejectReason.NONE, venue.send(OPERATOR, new AdminEncoder(venue.encoder)
                 .activateBehaviour(venue.seq(OPERATOR), Behaviour.EIGHTH, Behaviour.EIGHTH)));
         }

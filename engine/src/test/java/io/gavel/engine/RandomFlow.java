@@ -140,7 +140,7 @@ final class RandomFlow
         activate(Behaviour.FIFTH);
         exchange.venue().capacity().measure(exchange.venue());
         final long bytes = exchange.venue().capacity().usedBytes() * 32 / 31 + 20_000 + random.nextInt(100_000);
-        final DirectBuffer notice = new NodeNotice(bytes, bytes, false).encode();
+        final DirectBuffer notice = new NodeNotice(bytes, bytes, false, NodeNotice.NO_RESTORE).encode();
         input.onMessage(0, notice, notice.capacity(), nowNs);
     }
 

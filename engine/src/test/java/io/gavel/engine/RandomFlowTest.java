@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.schema.AssetRenamedDecoder;
@@ -34,6 +35,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -61,12 +63,13 @@ class RandomFlowTest
         {
             switch (kind)
             {
-                case 0 -> exchange.onSessionOpened(sessionId, (int)number, nowNs);
+                case 0 -> exchange.onSessionOpened(sessionId, (int)number, BY_PASSWORD, nowNs);
                 case 1 -> exchange.onSessionClosed(sessionId, nowNs);
                 case 2 -> exchange.onMessage(sessionId, new UnsafeBuffer(bytes), 0, bytes.length, nowNs);
                 case 3 -> exchange.onTimer(number, nowNs);
                 // Every second restore leaves the venue closed.
-                default -> exchange.onNewLeadershipTerm(nowNs, (int)number, restores, restores % 2 * restores);
+                default -> exchange.onNewLeadershipTerm(
+                    nowNs, (int)number, new Restores(restores, restores % 2 * restores));
             }
         }
 

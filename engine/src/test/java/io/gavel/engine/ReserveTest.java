@@ -4,6 +4,7 @@ import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.capacity.Reserve;
 import io.gavel.engine.capacity.Table;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.participant.Connection;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
@@ -46,7 +47,7 @@ class ReserveTest
     private void open(final int behaviour)
     {
         small = new SmallVenue(behaviour);
-        small.notice(new NodeNotice(2 * CAPACITY, CAPACITY, false));
+        small.notice(new NodeNotice(2 * CAPACITY, CAPACITY, false, NodeNotice.NO_RESTORE));
         small.addTrader();
         small.addTrader();
         assertEquals(NONE, addStaff(Role.CUSTODIAN));
@@ -100,7 +101,7 @@ class ReserveTest
         assertEquals(TOO_MANY, signUp("first"));
         final long neededBefore = measured().neededBytes();
 
-        small.exchange.onNewLeadershipTerm(1, WITH_RESERVE);
+        small.exchange.onNewLeadershipTerm(1, WITH_RESERVE, Restores.NONE);
         small.operate(seq -> new AdminEncoder(small.encoder).activateBehaviour(seq, WITH_RESERVE, WITH_RESERVE));
 
         assertTrue(measured().neededBytes() <= neededBefore);

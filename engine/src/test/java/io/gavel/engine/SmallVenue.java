@@ -1,6 +1,7 @@
 package io.gavel.engine;
 
 import io.gavel.engine.capacity.NodeNotice;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.rule.Behaviour;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.LimitType;
@@ -22,6 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.LongToIntFunction;
 import java.util.function.ObjIntConsumer;
 
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** An engine with a capacity, whose commands give their reject reason. A participant's id is its session's too. */
@@ -47,7 +49,7 @@ final class SmallVenue implements EngineOutput
     /** A new venue with USD and the instrument 1. */
     SmallVenue(final int behaviour)
     {
-        exchange.onNewLeadershipTerm(1, behaviour);
+        exchange.onNewLeadershipTerm(1, behaviour, Restores.NONE);
         connect(OPERATOR);
         send(OPERATOR, encoder.addAsset(seq(OPERATOR), "USD", 4));
         addInstrument();
@@ -56,7 +58,7 @@ final class SmallVenue implements EngineOutput
     SmallVenue(final long capacityBytes, final long leaderMaxBytes)
     {
         this(Behaviour.FIFTH);
-        notice(new NodeNotice(leaderMaxBytes, capacityBytes, false));
+        notice(new NodeNotice(leaderMaxBytes, capacityBytes, false, NodeNotice.NO_RESTORE));
     }
 
     @Override
@@ -123,7 +125,7 @@ final class SmallVenue implements EngineOutput
     /** Whether the participant has its first connection. */
     boolean connect(final int participant)
     {
-        exchange.onSessionOpened(participant, participant, 1);
+        exchange.onSessionOpened(participant, participant, BY_PASSWORD, 1);
         send(participant, encoder.resume(0, 0));
         return null != venue().participants().get(participant).connection(0);
     }

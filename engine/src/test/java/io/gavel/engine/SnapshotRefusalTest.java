@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -39,7 +40,7 @@ class SnapshotRefusalTest
         {
             flow.step();
         }
-        exchange.onNewLeadershipTerm(flow.nowNs(), BehaviourTest.NEXT);
+        exchange.onNewLeadershipTerm(flow.nowNs(), BehaviourTest.NEXT, Restores.NONE);
         return exchange;
     }
 

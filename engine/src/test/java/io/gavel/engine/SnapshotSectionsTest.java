@@ -1,11 +1,13 @@
 package io.gavel.engine;
 
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.engine.snapshot.FrozenSnapshot;
@@ -63,7 +65,7 @@ class SnapshotSectionsTest
         session = 1_000_001;
         for (int participant = 0; participant < 2; participant++)
         {
-            exchange.onSessionOpened(session - 1 + participant, participant, nowNs);
+            exchange.onSessionOpened(session - 1 + participant, participant, BY_PASSWORD, nowNs);
             send(participant, encoder.resume(0, 0));
         }
     }
@@ -90,7 +92,7 @@ class SnapshotSectionsTest
     {
         send(0, admin.release(seq(0), Scope.MARKET, 0));
         send(0, admin.resumeTrading(seq(0), 0, 0));
-        exchange.onNewLeadershipTerm(nowNs, BehaviourTest.NEXT);
+        exchange.onNewLeadershipTerm(nowNs, BehaviourTest.NEXT, Restores.NONE);
         send(0, admin.activateBehaviour(seq(0), BehaviourTest.NEXT, BehaviourTest.NEXT));
         assertEquals(BehaviourTest.NEXT, exchange.venue().behaviour().version());
         for (int i = 0; i < 300; i++)
@@ -104,7 +106,7 @@ class SnapshotSectionsTest
         final int account = exchange.venue().accounts().count();
         send(0, encoder.adjustBalance(seq(0), account, 1, 1_000_000_000));
         final long own = 2_000_000;
-        exchange.onSessionOpened(own, participant, nowNs);
+        exchange.onSessionOpened(own, participant, BY_PASSWORD, nowNs);
         exchange.onMessage(own, encoder.buffer, 0, encoder.resume(0, 0), nowNs);
         exchange.onMessage(own, encoder.buffer, 0, encoder.newOrder(
             1, account, 1, instrument, Side.BUY, 1, 10, TimeInForce.DAY), nowNs);
@@ -149,7 +151,7 @@ class SnapshotSectionsTest
         final int trader = exchange.venue().participants().count();
         send(0, encoder.addParticipant(seq(0), "timed", Role.TRADER, 4096));
         send(0, encoder.addParticipant(seq(0), "timing", Role.GATEWAY, 4096));
-        exchange.onSessionOpened(own, exchange.venue().participants().count() - 1, nowNs);
+        exchange.onSessionOpened(own, exchange.venue().participants().count() - 1, BY_PASSWORD, nowNs);
         exchange.onMessage(own, encoder.buffer, 0, encoder.resume(0, 0), nowNs);
         final int length = encoder.deadMansTimer(1, 10_000_000_000L);
         encoder.buffer.putInt(length, trader, ByteOrder.LITTLE_ENDIAN);

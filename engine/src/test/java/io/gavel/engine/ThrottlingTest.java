@@ -157,7 +157,7 @@ class ThrottlingTest implements EngineOutput
         open(Feature.THROTTLING.behaviour());
         venue.order.lots = 5;
         venue.buy(trader, 100, TimeInForce.DAY, "a");
-        venue.notice(new NodeNotice(1L << 30, 1L << 27, true));
+        venue.notice(new NodeNotice(1L << 30, 1L << 27, true, NodeNotice.NO_RESTORE));
         heard.clear();
 
         venue.send(trader, venue.encoder.replace(venue.seq(trader), 0, "a", "", 4, 100));

@@ -1,6 +1,7 @@
 package io.gavel.engine;
 
 import io.gavel.client.transport.Message;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.table.RowTable;
 import io.gavel.engine.timer.Timers;
@@ -49,6 +50,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
@@ -97,7 +99,7 @@ public final class ReportedVenue implements EngineOutput, EventSource
         this.behaviour = behaviour;
         exchange = new Exchange(this, behaviour);
         nowNs = ChronoUnit.NANOS.between(Instant.EPOCH, time);
-        exchange.onNewLeadershipTerm(nowNs, behaviour);
+        exchange.onNewLeadershipTerm(nowNs, behaviour, Restores.NONE);
         connect(0);
     }
 
@@ -239,7 +241,7 @@ public final class ReportedVenue implements EngineOutput, EventSource
     /** As a client of all shards. */
     public void connect(final int participantId)
     {
-        exchange.onSessionOpened(participantId, participantId, nowNs);
+        exchange.onSessionOpened(participantId, participantId, BY_PASSWORD, nowNs);
         final int length = encoder.resume(0, 0);
         new ResumeEncoder().wrap(encoder.buffer, MessageHeaderEncoder.ENCODED_LENGTH)
             .sdkVersion(ShardMap.ALL_SHARDS_BIT);
@@ -511,7 +513,8 @@ public final class ReportedVenue implements EngineOutput, EventSource
             timers.putAll(backup.timers);
             exchange = RecordedOutput.restore(backup.snapshot, this);
             nowNs += 2_000_000_000L;
-            exchange.onNewLeadershipTerm(nowNs, behaviour, venue().lineage().events().restores().size() + 1);
+            exchange.onNewLeadershipTerm(
+                nowNs, behaviour, Restores.leftOpen(venue().lineage().events().restores().size() + 1));
             lineage = venue().lineage().events();
         }
     }

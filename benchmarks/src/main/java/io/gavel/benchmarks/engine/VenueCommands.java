@@ -4,12 +4,15 @@ import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.warmup.SetUpCommands;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
+import io.gavel.engine.id.Restores;
 import io.gavel.schema.*;
 import io.gavel.venue.LimitKind;
 import io.gavel.venue.SchemaVersion;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongCounterMap;
+
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 
 /** Encodes what makes a venue, and orders, for the state machine alone: each session with a sequence of its own. */
 public final class VenueCommands extends SetUpCommands
@@ -47,11 +50,11 @@ public final class VenueCommands extends SetUpCommands
     public static Exchange withSessions(final EngineOutput output, final int participants)
     {
         final Exchange exchange = new Exchange(output, NodeBuild.newestBehaviour());
-        exchange.onNewLeadershipTerm(1, NodeBuild.newestBehaviour());
+        exchange.onNewLeadershipTerm(1, NodeBuild.newestBehaviour(), Restores.NONE);
         exchange.venue().capacity().bytes(CAPACITY_BYTES);
         for (int participant = 0; participant <= participants; participant++)
         {
-            exchange.onSessionOpened(OPERATOR_SESSION + participant, participant, 1);
+            exchange.onSessionOpened(OPERATOR_SESSION + participant, participant, BY_PASSWORD, 1);
         }
         return exchange;
     }

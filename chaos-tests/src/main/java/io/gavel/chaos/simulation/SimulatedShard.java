@@ -4,6 +4,7 @@ import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.Venue;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.engine.timer.Timers;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -19,6 +20,8 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.ObjLongConsumer;
 import java.util.zip.CRC32C;
+
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 
 /**
  * One cluster as its clients see it: a log that an engine executes. That engine restarts from snapshots. A replica
@@ -153,7 +156,7 @@ final class SimulatedShard
     private void beginTerm(final int restoreCount)
     {
         final int ofLeader = behaviour;
-        append((exchange, nowNs) -> exchange.onNewLeadershipTerm(nowNs, ofLeader, restoreCount));
+        append((exchange, nowNs) -> exchange.onNewLeadershipTerm(nowNs, ofLeader, Restores.leftOpen(restoreCount)));
     }
 
     /** Gets a leader with which the newest behaviour can be activated. */
@@ -187,7 +190,7 @@ final class SimulatedShard
         }
         final long sessionId = ++lastSessionId;
         sessions.put(sessionId, link);
-        append((exchange, nowNs) -> exchange.onSessionOpened(sessionId, participantId, nowNs));
+        append((exchange, nowNs) -> exchange.onSessionOpened(sessionId, participantId, BY_PASSWORD, nowNs));
 
         return sessionId;
     }

@@ -3,12 +3,15 @@ package io.gavel.chaos.simulation;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.SnapshotEndDecoder;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 
 /**
  * The engine as a replica drives it: entries of the log in, effects out, snapshots. Not final, so that a test can stand
@@ -31,7 +34,7 @@ public class VenueEngine
         switch (entry.kind())
         {
             case SESSION_OPEN ->
-                exchange.onSessionOpened(entry.sessionId(), (int)entry.number(), entry.timestampNs());
+                exchange.onSessionOpened(entry.sessionId(), (int)entry.number(), BY_PASSWORD, entry.timestampNs());
             case SESSION_CLOSE -> exchange.onSessionClosed(entry.sessionId(), entry.timestampNs());
             case MESSAGE ->
             {
@@ -39,7 +42,7 @@ public class VenueEngine
                 exchange.onMessage(entry.sessionId(), buffer, 0, buffer.capacity(), entry.timestampNs());
             }
             case TIMER -> exchange.onTimer(entry.number(), entry.timestampNs());
-            case NEW_TERM -> exchange.onNewLeadershipTerm(entry.timestampNs(), (int)entry.number());
+            case NEW_TERM -> exchange.onNewLeadershipTerm(entry.timestampNs(), (int)entry.number(), Restores.NONE);
             default ->
             {
                 // A snapshot is taken by the replica, and changes nothing.

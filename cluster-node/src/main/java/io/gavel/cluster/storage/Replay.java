@@ -5,6 +5,7 @@ import io.gavel.cluster.events.EventPositions;
 import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.engine.session.CommandBatch;
 import io.gavel.venue.PackedEvents;
@@ -124,8 +125,8 @@ public final class Replay implements LogConsumer, SnapshotConsumer
         final long timestampNs)
     {
         position = at;
-        exchange.onNewLeadershipTerm(timestampNs, SemanticVersion.minor(appVersion), NodeBuild.restores(appVersion),
-            NodeBuild.closedRestore(appVersion));
+        exchange.onNewLeadershipTerm(timestampNs, SemanticVersion.minor(appVersion),
+            new Restores(NodeBuild.restores(appVersion), NodeBuild.closedRestore(appVersion)));
     }
 
     @Override

@@ -2,12 +2,15 @@ package io.gavel.cluster.warmup;
 
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
+import io.gavel.engine.id.Restores;
 import io.gavel.engine.session.CommandBatch;
 import io.gavel.schema.*;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 import java.util.SplittableRandom;
+
+import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
 
 /**
  * A venue that nobody knows of, with a few traders who place, replace and cancel orders around one price, so that some
@@ -51,9 +54,9 @@ final class ScratchVenue extends SetUpCommands
         super("warm-up");
         random = new SplittableRandom(seed);
         exchange = new Exchange(output, BEHAVIOUR);
-        exchange.onNewLeadershipTerm(timeNs, BEHAVIOUR);
+        exchange.onNewLeadershipTerm(timeNs, BEHAVIOUR, Restores.NONE);
         exchange.venue().capacity().bytes(CAPACITY_BYTES);
-        exchange.onSessionOpened(OPERATOR_SESSION, 0, timeNs);
+        exchange.onSessionOpened(OPERATOR_SESSION, 0, BY_PASSWORD, timeNs);
         resume(OPERATOR_SESSION);
         for (int i = 0; i < INSTRUMENTS; i++)
         {
@@ -73,7 +76,7 @@ final class ScratchVenue extends SetUpCommands
         {
             depositShares(accounts, instrument, SHARES);
         }
-        exchange.onSessionOpened(session(trader), trader + 1, timeNs);
+        exchange.onSessionOpened(session(trader), trader + 1, BY_PASSWORD, timeNs);
         resume(session(trader));
     }
 

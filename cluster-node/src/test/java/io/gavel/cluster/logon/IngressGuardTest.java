@@ -122,7 +122,7 @@ class IngressGuardTest
     @Test
     void shouldHandOnNoNoticeOfAClient()
     {
-        final DirectBuffer notice = new NodeNotice(1, 1, true).encode();
+        final DirectBuffer notice = new NodeNotice(1, 1, true, NodeNotice.NO_RESTORE).encode();
         assertTrue(publisher.offer(notice, 0, notice.capacity()));
         publisher.flush();
         deliver(frames.get(0));

@@ -35,12 +35,6 @@ public final class Destinations
      */
     public record Destination(int assetId, String address, String tag, long registeredNs, boolean isApproved)
     {
-        /** One that is not approved. */
-        public Destination(final int assetId, final String address, final String tag, final long registeredNs)
-        {
-            this(assetId, address, tag, registeredNs, false);
-        }
-
         private int bytes()
         {
             return ROW_BYTES + address.length() + tag.length();

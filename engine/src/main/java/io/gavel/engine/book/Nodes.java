@@ -166,7 +166,7 @@ class Nodes
         return ((long)array[at(page) + HIGH + level - page - 1] << TOTAL_SHIFT) + get(level, TOTAL);
     }
 
-    /** Adds -{@link io.gavel.engine.rule.Limits#ORDER_LOTS_MAX}..ORDER_LOTS_MAX, which is below 2^30, to a level's total. */
+    /** Changes the total of a level by at most {@code Limits.ORDER_LOTS_MAX} either way, which is below 2^30. */
     static void addToTotal(final int[] array, final int atLevel, final int key, final int lots)
     {
         final int total = array[atLevel + TOTAL] + lots;

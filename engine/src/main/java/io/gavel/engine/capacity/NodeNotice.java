@@ -16,22 +16,19 @@ import java.nio.ByteOrder;
  *
  * @param capacityMaxBytes   the most that the leader's heap holds.
  * @param firstCapacityBytes what a venue gets that has no capacity yet.
- * @param restoreNumber      of the restore that made the leader's files; 0 for none.
+ * @param restoreNumber      of the restore that made the leader's files, or {@link #NO_RESTORE}.
  */
 public record NodeNotice(long capacityMaxBytes, long firstCapacityBytes, boolean isDiskFull, int restoreNumber)
 {
+    /** The restore number of a leader whose files no restore has made. */
+    public static final int NO_RESTORE = 0;
+
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
     // That of the first version: later ones may be longer.
     private static final int LENGTH_MIN =
         HEADER + NodeNoticeDecoder.diskFullEncodingOffset() + NodeNoticeDecoder.diskFullEncodingLength();
     private static final int IDS = NodeNoticeDecoder.SCHEMA_ID << Short.SIZE | NodeNoticeDecoder.TEMPLATE_ID;
     private static final long NO_CLIENT_SEQ = -1;
-
-    /** Of a leader whose files no restore has made. */
-    public NodeNotice(final long capacityMaxBytes, final long firstCapacityBytes, final boolean isDiskFull)
-    {
-        this(capacityMaxBytes, firstCapacityBytes, isDiskFull, 0);
-    }
 
     public static boolean isNotice(final DirectBuffer buffer, final int offset, final int length)
     {

@@ -174,7 +174,7 @@ public final class FundingCommands
                 NONE : RejectReason.TOO_MANY;
         if (context.answer(null == known ? venue.timeNs() : known.registeredNs(), reason) && null == known)
         {
-            final Destination added = new Destination(assetId, command.address(), command.tag(), venue.timeNs());
+            final Destination added = new Destination(assetId, command.address(), command.tag(), venue.timeNs(), false);
             custody.destinations().add(ownerId, added);
             tell(ownerId, added, true);
         }

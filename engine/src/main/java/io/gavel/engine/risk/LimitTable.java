@@ -193,11 +193,6 @@ public final class LimitTable
     {
     }
 
-    public LimitTable(final Ids ownerIds)
-    {
-        this(ownerIds, () -> false, (instrumentId) -> 0);
-    }
-
     /**
      * @param mayTakeTurns whether shards take turns with a burst that is too small to share.
      * @param quoteAssetOf gives the id of the asset in which an instrument is priced.

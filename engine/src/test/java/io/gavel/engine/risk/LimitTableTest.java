@@ -23,7 +23,7 @@ class LimitTableTest
     private static final long SECOND = 1_000_000_000L;
     private static final long NOW = 1_700_000_000L * SECOND;
 
-    private final LimitTable table = new LimitTable(new Ids(0));
+    private final LimitTable table = new LimitTable(new Ids(0), () -> false, (instrumentId) -> 0);
 
     @ParameterizedTest
     @CsvSource({"2, 1, 1", "3, 1, 2", "3, 30, 1", "5, 7, 3", "16, 1, 15", "16, 100, 1", "3, 10, 4"})
@@ -194,7 +194,7 @@ class LimitTableTest
         assertEquals(new ArrayList<>(expected.values()),
             rows.stream().map((row) -> row.substring(0, row.lastIndexOf(' ') + 1)).toList(), "seed " + seed);
 
-        final LimitTable restored = new LimitTable(new Ids(0));
+        final LimitTable restored = new LimitTable(new Ids(0), () -> false, (instrumentId) -> 0);
         table.forEach(restored::restore);
         assertEquals(rows, rows(restored), "seed " + seed);
         assertEquals(acquireSome(table), acquireSome(restored), "seed " + seed);

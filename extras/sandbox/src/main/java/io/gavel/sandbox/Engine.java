@@ -3,6 +3,7 @@ package io.gavel.sandbox;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.NodeNotice;
+import io.gavel.engine.id.Restores;
 import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
@@ -41,10 +42,11 @@ final class Engine
             final Shard shard = new Shard(id, EVENT_BYTES_MAX / shardCount);
             shards.add(shard);
             // A cluster's id is the millisecond of its first leader, and no two shards may have the same.
-            shard.exchange.onNewLeadershipTerm(nowNs - TimeUnit.MILLISECONDS.toNanos(id), behaviour);
+            shard.exchange.onNewLeadershipTerm(nowNs - TimeUnit.MILLISECONDS.toNanos(id), behaviour, Restores.NONE);
             // As after an upgrade, a later leader lets the operator activate what this build knows.
-            shard.exchange.onNewLeadershipTerm(nowNs, NodeBuild.newestBehaviour());
-            execute(shard, NO_SESSION, new NodeNotice(heapBytes, capacityBytes(heapBytes, shardCount), false).encode());
+            shard.exchange.onNewLeadershipTerm(nowNs, NodeBuild.newestBehaviour(), Restores.NONE);
+            execute(shard, NO_SESSION,
+                new NodeNotice(heapBytes, capacityBytes(heapBytes, shardCount), false, NodeNotice.NO_RESTORE).encode());
         }
     }
 

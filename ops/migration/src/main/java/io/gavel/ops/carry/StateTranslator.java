@@ -26,7 +26,7 @@ final class StateTranslator
     private static final int SNAPSHOT_VERSION = 1;
     private static final int NOTHING_RESUMED = -1;
 
-    private final Exchange exchange = new Exchange(EngineOutput.NONE);
+    private final Exchange exchange = new Exchange(EngineOutput.NONE, Behaviour.FIRST);
     private final Venue venue = exchange.venue();
     private final Draft out = new Draft(SnapshotHeaderEncoder.SCHEMA_ID);
     private final AssetMap assets;
