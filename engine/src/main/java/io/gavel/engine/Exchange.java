@@ -67,42 +67,87 @@ public final class Exchange
     private final SnapshotWriter snapshotWriter;
     private final SnapshotLoader snapshotLoader;
 
-    // By template id. A call through a table makes the JIT compile each of the three commands by itself. Together in
-    // one method they would exceed how much it inlines.
-    private final OrderCommand[] orderCommands = new OrderCommand[OrderCancelReplaceRequestDecoder.TEMPLATE_ID + 1];
+    // By template id.
+    private final TradingCommand[] tradingCommands = new TradingCommand[RecordRefusalDecoder.TEMPLATE_ID + 1];
     private final MassCancelRequestDecoder massCancel = new MassCancelRequestDecoder();
     private final SetCancelOnDisconnectDecoder cancelOnDisconnect = new SetCancelOnDisconnectDecoder();
     private final SetDeadMansTimerDecoder deadMansTimer = new SetDeadMansTimerDecoder();
 
-    // A call through a class costs less than one through an interface.
-    private enum OrderCommand
+    /**
+     * Each command of a trader, with its handler. This is not a switch, because a call through a table makes the JIT
+     * compile each handler by itself. Together in one method they would exceed how much it inlines. It is not a table
+     * of lambdas, because a call through a class costs less than one through an interface.
+     */
+    private enum TradingCommand
     {
-        NEW
+        NEW_ORDER(NewOrderSingleDecoder.TEMPLATE_ID)
         {
             @Override
-            void execute(final Exchange of, final Participant participant, final Connection connection)
+            void execute(final Exchange of, final Participant owner, final Connection connection)
             {
-                of.trading.orderEntry.onNewOrderSingle(of.frame, participant, connection, of.answer);
+                of.trading.orderEntry.onNewOrderSingle(of.frame, owner, connection, of.answer);
             }
         },
-        CANCEL
+        CANCEL(OrderCancelRequestDecoder.TEMPLATE_ID)
         {
             @Override
-            void execute(final Exchange of, final Participant participant, final Connection connection)
+            void execute(final Exchange of, final Participant owner, final Connection connection)
             {
-                of.trading.cancels.onCancel(of.frame, participant, connection, of.answer);
+                of.trading.cancels.onCancel(of.frame, owner, connection, of.answer);
             }
         },
-        REPLACE
+        REPLACE(OrderCancelReplaceRequestDecoder.TEMPLATE_ID)
         {
             @Override
-            void execute(final Exchange of, final Participant participant, final Connection connection)
+            void execute(final Exchange of, final Participant owner, final Connection connection)
             {
-                of.trading.replaces.onReplace(of.frame, participant, connection, of.answer);
+                of.trading.replaces.onReplace(of.frame, owner, connection, of.answer);
+            }
+        },
+        MASS_CANCEL(MassCancelRequestDecoder.TEMPLATE_ID)
+        {
+            @Override
+            void execute(final Exchange of, final Participant owner, final Connection connection)
+            {
+                of.trading.cancels.onMassCancel(
+                    of.frame.decode(of.massCancel), owner.participantId(), connection, of.answer);
+            }
+        },
+        CANCEL_ON_DISCONNECT(SetCancelOnDisconnectDecoder.TEMPLATE_ID)
+        {
+            @Override
+            void execute(final Exchange of, final Participant owner, final Connection connection)
+            {
+                of.connections.onSetCancelOnDisconnect(of.frame.decode(of.cancelOnDisconnect), connection, of.answer);
+            }
+        },
+        DEAD_MANS_TIMER(SetDeadMansTimerDecoder.TEMPLATE_ID)
+        {
+            @Override
+            void execute(final Exchange of, final Participant owner, final Connection connection)
+            {
+                of.connections.onSetDeadMansTimer(
+                    of.frame.decode(of.deadMansTimer), owner.participantId(), connection, of.answer);
+            }
+        },
+        RECORD_REFUSAL(RecordRefusalDecoder.TEMPLATE_ID)
+        {
+            @Override
+            void execute(final Exchange of, final Participant owner, final Connection connection)
+            {
+                of.trading.refusals.onRecord(
+                    of.frame.decode(new RecordRefusalDecoder()), owner.participantId(), connection, of.answer);
             }
         };
 
-        abstract void execute(Exchange of, Participant participant, Connection connection);
+        final int templateId;
+
+        TradingCommand(final int templateId)
+        {
+            this.templateId = templateId;
+        }
+
+        abstract void execute(Exchange of, Participant owner, Connection connection);
     }
 
     /**
@@ -121,9 +166,10 @@ public final class Exchange
         throttling = new Throttling(venue, output, events, replies);
         final Indicatives indicatives = new Indicatives(venue, output);
         trading = new Trading(venue, output, events, reports, indicatives);
-        orderCommands[NewOrderSingleDecoder.TEMPLATE_ID] = OrderCommand.NEW;
-        orderCommands[OrderCancelRequestDecoder.TEMPLATE_ID] = OrderCommand.CANCEL;
-        orderCommands[OrderCancelReplaceRequestDecoder.TEMPLATE_ID] = OrderCommand.REPLACE;
+        for (final TradingCommand command : TradingCommand.values())
+        {
+            tradingCommands[command.templateId] = command;
+        }
         phases = new Phases(venue, output, events, trading, indicatives);
         calendars = new Calendars(venue, output, events, phases, trading);
         connections = new Connections(venue, output, replies, reports, events, trading.massCancels());
@@ -138,7 +184,7 @@ public final class Exchange
         snapshotLoader = new SnapshotLoader(venue, output, trading, phases, connections);
     }
 
-    /** A client has logged on with a pass, or {@link StaffLogons#BY_PASSWORD}. Emits EmergencyLogon if it is one. */
+    /** A client has logged on with a pass, or {@link StaffLogons#BY_PASSWORD}. May emit EmergencyLogon. */
     public void onSessionOpened(final long sessionId, final int participantId, final long passId, final long nowNs)
     {
         onSessionClosed(sessionId, nowNs);
@@ -146,7 +192,7 @@ public final class Exchange
         if (venue.participants().isLockedOut(participantId) ||
             !staff.admits(venue.participants().get(participantId), passId))
         {
-            // Its logon was checked just before it lost the right to it.
+            // The logon was checked just before the participant lost the right to log on.
             output.onSessionRefused(sessionId);
             return;
         }
@@ -202,16 +248,15 @@ public final class Exchange
         final long calendarNs = venue.timers().deadlineNs(Timers.CALENDAR);
         if (0 != calendarNs && calendarNs <= nowNs)
         {
-            // The log's time says which phase it is, also where the timer is late.
+            // The log's time decides the trading phase, even if the calendar's timer is late.
             onTimer(venue.timers().id(Timers.CALENDAR), nowNs);
         }
-        final boolean isOrderCommand = InboundMessage.Kind.ORDER == frame.kind();
-        venue.advanceTime(nowNs, isOrderCommand);
+        venue.advanceTime(nowNs, InboundMessage.Kind.ORDER == frame.kind());
         final Session session = venue.sessions().get(sessionId);
-        if (isOrderCommand && RejectReason.NONE == frame.reason() && null != session &&
-            session.awaits(frame.clientSeq()))
+        // Each command of a connection is executed once, in the order of its sequence numbers.
+        if (frame.isWholeCommand() && null != session && session.awaits(frame.clientSeq()))
         {
-            onNextCommand(session, buffer);
+            execute(session, buffer);
         }
         else
         {
@@ -219,6 +264,129 @@ public final class Exchange
         }
     }
 
+    // The only way by which a session's command reaches its handler. The handler leaves the outcome in the answer.
+    private void execute(final Session session, final DirectBuffer buffer)
+    {
+        final Connection connection = session.connection();
+        final Participant sender = venue.participants().get(session.participantId());
+        // A gateway sends commands for other participants.
+        final Participant owner = frame.isOnBehalf() ? venue.participants().get(frame.onBehalfOf()) : sender;
+        final boolean isAdmin = InboundMessage.Kind.ADMIN == frame.kind();
+
+        final RejectReason reason = checkEnvelope(sender, owner, isAdmin);
+        if (RejectReason.NONE != reason)
+        {
+            refuse(connection, reason);
+        }
+        else if (isAdmin)
+        {
+            admin.onCommand(frame, buffer, owner, connection, answer);
+            afterAdminCommand();
+        }
+        else
+        {
+            tradingCommands[frame.templateId()].execute(this, owner, connection);
+        }
+
+        connection.outcomes().add(answer.resultId, answer.eventSeq, answer.reason.value());
+        output.onCommandResult(isAdmin, frame.templateId(), answer.reason);
+        throttling.onAnswered(sender, frame, answer.reason, isAdmin && admin.hasAnsweredRepeat());
+        if (venue.dueWork().isDue())
+        {
+            finishInput();
+        }
+    }
+
+    // Checks what any command may come with: the symbols behind its ids, whom it is for, and its deadline. OrderEntry
+    // checks a new order's symbols and deadline, because a repeated order has to get DUPLICATE_CL_ORD_ID instead.
+    private RejectReason checkEnvelope(final Participant sender, final Participant owner, final boolean isAdmin)
+    {
+        if (frame.hasClaims() && !frame.isNewOrder() &&
+            frame.namesFormerBearer(venue.assets().symbols(), venue.instruments().symbols()))
+        {
+            return RejectReason.INSTRUMENT_CHANGED;
+        }
+        if (owner != sender)
+        {
+            final RejectReason reason = Permissions.checkActingFor(owner, sender);
+            if (RejectReason.NONE != reason)
+            {
+                return reason;
+            }
+        }
+        if (frame.isLate(venue.timeNs()) && !frame.isNewOrder())
+        {
+            return RejectReason.DEADLINE_PASSED;
+        }
+        // AdminAdapter checks the role for an admin command.
+        return isAdmin || mayTrade(sender, owner) ? RejectReason.NONE : RejectReason.NOT_PERMITTED;
+    }
+
+    // Cancel on disconnect is a setting of the sender's own connection, so nobody sets it for another.
+    private boolean mayTrade(final Participant sender, final Participant owner)
+    {
+        return Roles.mayTrade(owner.role()) &&
+            (owner == sender || SetCancelOnDisconnectDecoder.TEMPLATE_ID != frame.templateId());
+    }
+
+    private void refuse(final Connection connection, final RejectReason reason)
+    {
+        answer.set(0, venue.eventSeq() + 1, reason);
+        if (InboundMessage.Kind.ADMIN == frame.kind())
+        {
+            reports.admin(connection, connection.participantId(), frame.firstField(), frame.templateId(), 0, reason,
+                null, 0);
+            return;
+        }
+        final ExecType execType = switch (frame.templateId())
+        {
+            case NewOrderSingleDecoder.TEMPLATE_ID -> ExecType.REJECTED;
+            case OrderCancelRequestDecoder.TEMPLATE_ID -> ExecType.CANCEL_REJECTED;
+            case OrderCancelReplaceRequestDecoder.TEMPLATE_ID -> ExecType.REPLACE_REJECTED;
+            default -> ExecType.NULL_VAL;
+        };
+        if (ExecType.NULL_VAL == execType)
+        {
+            reports.command(
+                connection, connection.participantId(), frame.firstField(), frame.templateId(), 0, reason);
+        }
+        else
+        {
+            reports.rejected(connection, connection.participantId(), frame.firstField(), execType, reason);
+            reports.end(connection);
+        }
+    }
+
+    private void afterAdminCommand()
+    {
+        // The command may have moved an instrument to a closed group, which cancels the instrument's orders.
+        trading.massCancels().start();
+        shards.onNews();
+        absence.poll();
+        // These commands are rare, so their handlers need not say whether they have left work.
+        venue.dueWork().mark();
+    }
+
+    // Does the work that had to wait until the end of an input. A bracket's exit comes first, because it needs its
+    // entry's proceeds before a debt takes them.
+    private void finishInput()
+    {
+        venue.dueWork().clear();
+        trading.exits.placeDue();
+        if (debtors.hasFreed())
+        {
+            admin.collectDebts();
+        }
+        // This does nothing on a venue of one cluster.
+        shards.tellPositions();
+        if (venue.isWorthWarningDue())
+        {
+            worthWarnings.emit();
+        }
+    }
+
+    // Anything but the command that its session awaits: a leader's notice, a Resume, a query, a command out of
+    // sequence, or a message that can't be decoded.
     private void onOtherFrame(
         final long sessionId, final Session session, final DirectBuffer buffer, final int offset, final int length)
     {
@@ -232,7 +400,8 @@ public final class Exchange
         final boolean isWhole = RejectReason.NONE == frame.reason();
         if (null == session && venue.behaviour().version() >= Behaviour.SECOND)
         {
-            // It was ended here, and the cluster has yet to close it. A client that may log on again sends this again.
+            // The engine has ended the session, and the cluster has yet to close it. A client that may log on again
+            // sends the message again.
             output.onSessionRefused(sessionId);
             return;
         }
@@ -260,13 +429,13 @@ public final class Exchange
         }
         else if (InboundMessage.Kind.QUERY != frame.kind())
         {
-            onCommand(sessionId, session, buffer);
+            answerWithoutExecuting(sessionId, session);
         }
         else if (isWhole && ShardAdapter.takes(frame.templateId()))
         {
             final long seqBefore = venue.eventSeq();
             shards.onMessage(frame, session);
-            // One that has moved funds serves an order that another shard accepts.
+            // A message that has moved funds serves an order that another shard accepts.
             if (seqBefore == venue.eventSeq())
             {
                 throttling.onUseless(session, frame);
@@ -285,6 +454,63 @@ public final class Exchange
         {
             replies.queryRejected(sessionId, frame.firstField(), frame.reason());
         }
+    }
+
+    // A command that was executed before gets its stored outcome. Any other is rejected, and uses no sequence number.
+    private void answerWithoutExecuting(final long sessionId, final Session session)
+    {
+        final long clientSeq = frame.firstField();
+        final Connection connection = null == session ? null : session.connection();
+        final long expected = null == connection ? 0 : connection.outcomes().last() + 1;
+        final RejectReason reason =
+            RejectReason.NONE != frame.reason() ? frame.reason() : checkSequence(session, clientSeq, expected);
+        throttling.onUseless(session, frame);
+        // A reply must not overtake the reports of the batch's earlier commands.
+        events.flush();
+        if (RejectReason.NONE == reason)
+        {
+            replies.commandOutcome(sessionId, clientSeq, connection.outcomes());
+        }
+        else
+        {
+            replies.commandRejected(sessionId, clientSeq, expected, reason);
+            output.onCommandResult(InboundMessage.Kind.ADMIN == frame.kind(), frame.templateId(), reason);
+        }
+    }
+
+    private void onThrottledCommands(final long sessionId, final Session session)
+    {
+        final long expected = null == session.connection() ? 0 : session.connection().outcomes().last() + 1;
+        final RejectReason reason = checkSequence(session, throttling.clientSeq(), expected);
+        if (RejectReason.NONE == reason)
+        {
+            throttling.refuse(session);
+        }
+        else
+        {
+            replies.commandRejected(sessionId, throttling.clientSeq(), expected, reason);
+        }
+    }
+
+    private RejectReason checkSequence(final Session session, final long clientSeq, final long expectedSeq)
+    {
+        if (null == session || null == venue.participants().get(session.participantId()))
+        {
+            return RejectReason.UNKNOWN_PARTICIPANT;
+        }
+        if (null == session.connection())
+        {
+            return RejectReason.NOT_RESUMED;
+        }
+        if (session.isFenced())
+        {
+            return RejectReason.SESSION_FENCED;
+        }
+        if (clientSeq < session.connection().outcomes().first())
+        {
+            return RejectReason.CLIENT_SEQ_TOO_OLD;
+        }
+        return clientSeq > expectedSeq ? RejectReason.CLIENT_SEQ_GAP : RejectReason.NONE;
     }
 
     /** A timer that {@link EngineOutput#onTimerWanted(long, long)} asked for is due. */
@@ -402,195 +628,5 @@ public final class Exchange
     public Venue venue()
     {
         return venue;
-    }
-
-    // Each command of a connection is executed once, in the order of its client sequence.
-    private void onCommand(final long sessionId, final Session session, final DirectBuffer buffer)
-    {
-        final long clientSeq = frame.firstField();
-        final Connection connection = null == session ? null : session.connection();
-        final long expected = null == connection ? 0 : connection.outcomes().last() + 1;
-        final RejectReason reason =
-            RejectReason.NONE != frame.reason() ? frame.reason() : checkSequence(session, clientSeq, expected);
-        if (RejectReason.NONE != reason || clientSeq < expected)
-        {
-            throttling.onUseless(session, frame);
-        }
-        if (RejectReason.NONE != reason)
-        {
-            // A reply must not overtake the reports of the batch's earlier commands.
-            events.flush();
-            replies.commandRejected(sessionId, clientSeq, expected, reason);
-            output.onCommandResult(InboundMessage.Kind.ADMIN == frame.kind(), frame.templateId(), reason);
-        }
-        else if (clientSeq < expected)
-        {
-            events.flush();
-            replies.commandOutcome(sessionId, clientSeq, connection.outcomes());
-        }
-        else
-        {
-            onNextCommand(session, buffer);
-        }
-    }
-
-    private void onThrottledCommands(final long sessionId, final Session session)
-    {
-        final long expected = null == session.connection() ? 0 : session.connection().outcomes().last() + 1;
-        final RejectReason reason = checkSequence(session, throttling.clientSeq(), expected);
-        if (RejectReason.NONE == reason)
-        {
-            throttling.refuse(session);
-        }
-        else
-        {
-            replies.commandRejected(sessionId, throttling.clientSeq(), expected, reason);
-        }
-    }
-
-    private RejectReason checkSequence(final Session session, final long clientSeq, final long expectedSeq)
-    {
-        if (null == session || null == venue.participants().get(session.participantId()))
-        {
-            return RejectReason.UNKNOWN_PARTICIPANT;
-        }
-        if (null == session.connection())
-        {
-            return RejectReason.NOT_RESUMED;
-        }
-        if (session.isFenced())
-        {
-            return RejectReason.SESSION_FENCED;
-        }
-        if (clientSeq < session.connection().outcomes().first())
-        {
-            return RejectReason.CLIENT_SEQ_TOO_OLD;
-        }
-        return clientSeq > expectedSeq ? RejectReason.CLIENT_SEQ_GAP : RejectReason.NONE;
-    }
-
-    private void onNextCommand(final Session session, final DirectBuffer buffer)
-    {
-        final Connection connection = session.connection();
-        final Participant sender = venue.participants().get(session.participantId());
-        // Most commands are a trader's own orders without a deadline, and need none of the checks in execute.
-        if (frame.isBareOrderCommand() && Roles.mayTrade(sender.role()))
-        {
-            orderCommands[frame.templateId()].execute(this, sender, connection);
-        }
-        else
-        {
-            execute(buffer, sender, connection);
-        }
-        connection.outcomes().add(answer.resultId, answer.eventSeq, answer.reason.value());
-        final boolean isAdmin = InboundMessage.Kind.ADMIN == frame.kind();
-        output.onCommandResult(isAdmin, frame.templateId(), answer.reason);
-        throttling.onAnswered(sender, frame, answer.reason, isAdmin && admin.hasAnsweredRepeat());
-        if (venue.dueWork().isDue())
-        {
-            finishInput();
-        }
-    }
-
-    // Does the work that had to wait until the end of an input. A bracket's exit comes first, as it needs what its
-    // entry has brought in before a debt takes that.
-    private void finishInput()
-    {
-        venue.dueWork().clear();
-        trading.exits.placeDue();
-        if (debtors.hasFreed())
-        {
-            admin.collectDebts();
-        }
-        // This does nothing on a venue of one cluster.
-        shards.tellPositions();
-        if (venue.isWorthWarningDue())
-        {
-            worthWarnings.emit();
-        }
-    }
-
-    private void execute(final DirectBuffer buffer, final Participant sender, final Connection connection)
-    {
-        final int participantId = frame.onBehalfOf(sender.participantId());
-        final Participant participant =
-            participantId == sender.participantId() ? sender : venue.participants().get(participantId);
-        // A new order is looked at: its report names it, and says DUPLICATE_CL_ORD_ID where it was placed before.
-        final boolean isNewOrder =
-            InboundMessage.Kind.ADMIN != frame.kind() && NewOrderSingleDecoder.TEMPLATE_ID == frame.templateId();
-        final RejectReason reason =
-            !isNewOrder && frame.namesFormerBearer(venue.assets().symbols(), venue.instruments().symbols()) ?
-            RejectReason.INSTRUMENT_CHANGED : Permissions.checkActingFor(participant, sender);
-        if (RejectReason.NONE != reason)
-        {
-            refuse(connection, reason);
-            return;
-        }
-        if (!isNewOrder && frame.isLate(venue.timeNs()))
-        {
-            refuse(connection, RejectReason.DEADLINE_PASSED);
-            return;
-        }
-        if (InboundMessage.Kind.ADMIN == frame.kind())
-        {
-            admin.onCommand(frame, buffer, participant, connection, answer);
-            // Whatever took an instrument to a closed group.
-            trading.massCancels().start();
-            shards.onNews();
-            absence.poll();
-            // These commands are rare, so their handlers need not say whether they have left work.
-            venue.dueWork().mark();
-            return;
-        }
-        if (!Roles.mayTrade(participant.role()) ||
-            participant != sender && SetCancelOnDisconnectDecoder.TEMPLATE_ID == frame.templateId())
-        {
-            refuse(connection, RejectReason.NOT_PERMITTED);
-            return;
-        }
-        if (frame.templateId() < orderCommands.length)
-        {
-            orderCommands[frame.templateId()].execute(this, participant, connection);
-            return;
-        }
-        switch (frame.templateId())
-        {
-            case MassCancelRequestDecoder.TEMPLATE_ID -> trading.cancels.onMassCancel(
-                frame.decode(massCancel), participant.participantId(), connection, answer);
-            case SetCancelOnDisconnectDecoder.TEMPLATE_ID -> connections.onSetCancelOnDisconnect(
-                frame.decode(cancelOnDisconnect), connection, answer);
-            case RecordRefusalDecoder.TEMPLATE_ID -> trading.refusals.onRecord(
-                frame.decode(new RecordRefusalDecoder()), participant.participantId(), connection, answer);
-            default -> connections.onSetDeadMansTimer(
-                frame.decode(deadMansTimer), participant.participantId(), connection, answer);
-        }
-    }
-
-    private void refuse(final Connection connection, final RejectReason reason)
-    {
-        answer.set(0, venue.eventSeq() + 1, reason);
-        if (InboundMessage.Kind.ADMIN == frame.kind())
-        {
-            reports.admin(connection, connection.participantId(), frame.firstField(), frame.templateId(), 0, reason,
-                null, 0);
-            return;
-        }
-        final ExecType execType = switch (frame.templateId())
-        {
-            case NewOrderSingleDecoder.TEMPLATE_ID -> ExecType.REJECTED;
-            case OrderCancelRequestDecoder.TEMPLATE_ID -> ExecType.CANCEL_REJECTED;
-            case OrderCancelReplaceRequestDecoder.TEMPLATE_ID -> ExecType.REPLACE_REJECTED;
-            default -> ExecType.NULL_VAL;
-        };
-        if (ExecType.NULL_VAL == execType)
-        {
-            reports.command(
-                connection, connection.participantId(), frame.firstField(), frame.templateId(), 0, reason);
-        }
-        else
-        {
-            reports.rejected(connection, connection.participantId(), frame.firstField(), execType, reason);
-            reports.end(connection);
-        }
     }
 }

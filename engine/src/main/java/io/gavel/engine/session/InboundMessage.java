@@ -225,10 +225,27 @@ public final class InboundMessage
         return 0 != onBehalfOf ? onBehalfOf : senderId;
     }
 
-    /** Whether a whole message is an order, a cancel or a replace of its sender's own, with nothing behind it. */
-    public boolean isBareOrderCommand()
+    /** Whether a whole message names a participant for whom it is sent. */
+    public boolean isOnBehalf()
     {
-        return Kind.ORDER == form.kind && form.clOrdIds > 0 && 0 == (deadlineNs | onBehalfOf | claims);
+        return 0 != onBehalfOf;
+    }
+
+    /** The participant that a message names if it {@link #isOnBehalf()}. That participant need not exist. */
+    public int onBehalfOf()
+    {
+        return onBehalfOf;
+    }
+
+    /** Whether the message is a trader's or an admin command, and can be decoded. */
+    public boolean isWholeCommand()
+    {
+        return isLengthRight && (Kind.ORDER == form.kind || Kind.ADMIN == form.kind);
+    }
+
+    public boolean isNewOrder()
+    {
+        return Kind.ORDER == form.kind && NewOrderSingleDecoder.TEMPLATE_ID == form.templateId;
     }
 
     /** Whether a command ends with the byte by which its sender says that he has gathered what funds there are. */
@@ -410,7 +427,7 @@ public final class InboundMessage
         return hasFirstField() ? field(form.firstFieldOffset) : 0;
     }
 
-    /** The same of a whole command on orders, which is sure to begin with it. */
+    /** The sequence number of a whole command, which is always its first field. */
     public long clientSeq()
     {
         return field(0);
