@@ -5,7 +5,6 @@ import io.gavel.database.PostgresConnections;
 import io.gavel.database.Sql;
 import io.gavel.gateway.alerts.Condition;
 import io.gavel.gateway.projection.PostgresServer;
-import io.gavel.notifier.Transaction;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.PGCopyOutputStream;
 
@@ -41,7 +40,7 @@ final class AlertDatabase
         server.start();
         try (Connection connection = PostgresConnections.open(url, Map.of(), Map.of()))
         {
-            final String fsync = new Transaction(connection, true).list(row -> row.getString(1), "SHOW fsync").get(0);
+            final String fsync = Sql.on(connection).list(row -> row.getString(1), "SHOW fsync").get(0);
             Wires.expect("on".equals(fsync), "a PostgreSQL with fsync on", fsync);
         }
         return url;
@@ -52,7 +51,7 @@ final class AlertDatabase
     {
         try (Connection connection = PostgresConnections.open(url, Map.of(), Map.of()))
         {
-            final Transaction sql = new Transaction(connection, true);
+            final Sql sql = Sql.on(connection);
             // Indexes are built much faster afterwards.
             final List<Map.Entry<String, String>> indexes =
                 sql.list(row -> Map.entry(row.getString(1), row.getString(2)),

@@ -4,6 +4,7 @@ import io.gavel.benchmarks.MadeEvents;
 import io.gavel.benchmarks.load.Schedule;
 import io.gavel.benchmarks.load.Wires;
 import io.gavel.chaos.alerts.WebhookReceiver;
+import io.gavel.database.DatabaseException;
 import io.gavel.gateway.alerts.Alert;
 import io.gavel.gateway.alerts.AlertAccess;
 import io.gavel.gateway.alerts.AlertDesk;
@@ -106,7 +107,7 @@ public final class AlertsServer
         {
             AlertDatabase.fill(url, tape, webhook);
         }
-        catch (final SQLException e)
+        catch (final SQLException | DatabaseException e)
         {
             throw new IOException("the alerts were not copied: " + e.getMessage(), e);
         }

@@ -2,7 +2,6 @@ package io.gavel.benchmarks.reports;
 
 import io.gavel.database.Sql;
 import io.gavel.database.SqliteDatabase;
-import io.gavel.database.Statements;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.remote.Patience;
@@ -69,7 +68,7 @@ final class ReporterRun implements AutoCloseable
         {
             try (Connection connection = new SqliteDatabase(directory.resolve(Ledger.FILE_NAME)).connect())
             {
-                return new Statements(connection)
+                return Sql.caching(connection)
                     .number("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size");
             }
         });

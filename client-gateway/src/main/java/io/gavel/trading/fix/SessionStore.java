@@ -5,7 +5,6 @@ import io.gavel.database.Migration;
 import io.gavel.database.Schema;
 import io.gavel.database.Sql;
 import io.gavel.database.SqliteDatabase;
-import io.gavel.database.Statements;
 import io.gavel.format.Directories;
 import io.gavel.gateway.projection.Retention;
 import quickfix.MessageStore;
@@ -77,7 +76,7 @@ final class SessionStore implements MessageStore, AutoCloseable
         "BEGIN DELETE FROM routes WHERE order_id = old.order_id; END"));
 
     private final Connection connection;
-    private final Statements sql;
+    private final Sql sql;
     private final Clock clock;
     private final Retention kept;
     private final Journals journals;
@@ -158,7 +157,7 @@ final class SessionStore implements MessageStore, AutoCloseable
         final Properties properties = new Properties();
         properties.setProperty("jdbc.get_generated_keys", "false");
         connection = DriverManager.getConnection("jdbc:sqlite:" + file, properties);
-        sql = new Statements(connection);
+        sql = Sql.caching(connection);
         try
         {
             Sql.execute(connection, "PRAGMA busy_timeout = " + lockWaitMs);

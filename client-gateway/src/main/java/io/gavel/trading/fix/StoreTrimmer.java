@@ -1,8 +1,8 @@
 package io.gavel.trading.fix;
 
 import io.gavel.database.Migration;
+import io.gavel.database.Sql;
 import io.gavel.database.SqliteDatabase;
-import io.gavel.database.Statements;
 import io.gavel.gateway.projection.Retention;
 import quickfix.MessageUtils;
 import quickfix.field.SendingTime;
@@ -35,7 +35,7 @@ final class StoreTrimmer
     private static final DateTimeFormatter SENDING_TIME =
         DateTimeFormatter.ofPattern("uuuuMMdd-HH:mm:ss").withZone(ZoneOffset.UTC);
 
-    private final Statements sql;
+    private final Sql sql;
     private final Retention limits;
     private long goneSeqNum;
     private long goneEventSeq;
@@ -43,7 +43,7 @@ final class StoreTrimmer
     private int rows;
     private long lookMs;
 
-    StoreTrimmer(final Statements sql, final Retention given)
+    StoreTrimmer(final Sql sql, final Retention given)
     {
         this.sql = sql;
         limits = given.orElse(NEW_STORE, 1 == sql.number("SELECT is_new FROM kept"));

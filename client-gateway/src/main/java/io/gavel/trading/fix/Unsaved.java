@@ -1,6 +1,6 @@
 package io.gavel.trading.fix;
 
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 import io.gavel.trading.fix.SessionStore.Mark;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -131,7 +131,7 @@ final class Unsaved
     }
 
     /** Moves the rows into the open transaction. The record stays. */
-    void moveTo(final Statements sql)
+    void moveTo(final Sql sql)
     {
         sql.updateEach("REPLACE INTO messages (seq_num, text) VALUES (?, ?)", messages, row -> row);
         sql.updateEach("DELETE FROM requests WHERE id = ?", answeredIds, id -> new Object[] {id});

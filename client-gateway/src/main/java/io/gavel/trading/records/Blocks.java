@@ -1,6 +1,6 @@
 package io.gavel.trading.records;
 
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 import org.agrona.collections.Int2ObjectHashMap;
 
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class Blocks
     private static final int FIRST_PAGE_BLOCKS = 2;
     private static final int PAGE_BLOCKS_MAX = 128;
 
-    private final Statements sql;
+    private final Sql sql;
     private final PackedRows packing = new PackedRows();
 
     /** Its id is that of its first row. */
@@ -63,7 +63,7 @@ final class Blocks
     {
     }
 
-    Blocks(final Statements sql)
+    Blocks(final Sql sql)
     {
         this.sql = sql;
     }

@@ -1,7 +1,7 @@
 package io.gavel.trading.records;
 
 import io.gavel.database.Database;
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.trading.groups.NotServedException;
 import io.gavel.trading.groups.ParticipantSet;
@@ -31,7 +31,7 @@ public record Coverage(ParticipantSet participants, boolean forgetsOthers)
     }
 
     /** Refuses records that were written for other participants. */
-    void check(final Database database, final Statements sql)
+    void check(final Database database, final Sql sql)
     {
         final String text = stored(sql);
         if (text.equals(participants.toString()) || isBlank(sql))
@@ -54,7 +54,7 @@ public record Coverage(ParticipantSet participants, boolean forgetsOthers)
     }
 
     /** Makes records that have passed the check its own, in the writer's transaction. */
-    void adopt(final Statements sql)
+    void adopt(final Sql sql)
     {
         final String text = stored(sql);
         if (text.equals(participants.toString()))
@@ -77,12 +77,12 @@ public record Coverage(ParticipantSet participants, boolean forgetsOthers)
         sql.update("UPDATE record_state SET serves = ?", participants.toString());
     }
 
-    private static String stored(final Statements sql)
+    private static String stored(final Sql sql)
     {
         return sql.first(row -> row.getString(1), "SELECT serves FROM record_state").orElseThrow();
     }
 
-    private static boolean isBlank(final Statements sql)
+    private static boolean isBlank(final Sql sql)
     {
         return 0 == sql.number("SELECT MAX(event_seq) FROM " + Tables.REACHED.table());
     }

@@ -1,7 +1,6 @@
 package io.gavel.trading.records;
 
 import io.gavel.database.Sql;
-import io.gavel.database.Statements;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -30,13 +29,13 @@ public record DayStarts(long closedNs, long rolledNs, long nextRollNs)
             "DELETE FROM record_day", "INSERT INTO record_day VALUES (0, 0, 0)");
     }
 
-    static DayStarts read(final Statements sql)
+    static DayStarts read(final Sql sql)
     {
         return sql.first(row -> new DayStarts(row.getLong(1), row.getLong(2), row.getLong(3)),
             "SELECT closed_ns, rolled_ns, next_roll_ns FROM record_day").orElseThrow();
     }
 
-    static void onClosed(final Statements sql, final long timeNs)
+    static void onClosed(final Sql sql, final long timeNs)
     {
         sql.update("UPDATE record_day SET closed_ns = ?", timeNs);
     }
@@ -45,7 +44,7 @@ public record DayStarts(long closedNs, long rolledNs, long nextRollNs)
      * The time of the roll was set: a second of the local day, or -1 for never. In a zone that this JDK does not know,
      * only the first roll tells of the next.
      */
-    static void onRollSet(final Statements sql, final long timeNs, final int secondOfDay, final String zone)
+    static void onRollSet(final Sql sql, final long timeNs, final int secondOfDay, final String zone)
     {
         long nextRollNs = 0;
         final boolean isZoneKnown = !zone.contains("/") || ZoneId.getAvailableZoneIds().contains(zone);
@@ -59,7 +58,7 @@ public record DayStarts(long closedNs, long rolledNs, long nextRollNs)
     }
 
     /** Each shard tells of the same roll. The earliest of them counts. */
-    static void onRolled(final Statements sql, final long timeNs, final long nextRollNs)
+    static void onRolled(final Sql sql, final long timeNs, final long nextRollNs)
     {
         sql.update("UPDATE record_day SET rolled_ns = ?, next_roll_ns = ? WHERE next_roll_ns <> ? OR rolled_ns > ?",
             timeNs, nextRollNs, nextRollNs, timeNs);

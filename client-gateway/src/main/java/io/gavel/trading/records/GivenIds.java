@@ -4,7 +4,6 @@ import io.gavel.database.Database;
 import io.gavel.database.Migration;
 import io.gavel.database.Schema;
 import io.gavel.database.Sql;
-import io.gavel.database.Statements;
 import io.gavel.process.Threads;
 import org.agrona.CloseHelper;
 
@@ -57,7 +56,7 @@ public final class GivenIds implements AutoCloseable
     private final ExecutorService thread = new ThreadPoolExecutor(
         1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING_MAX), Threads.daemons("given-ids"));
     private volatile Connection connection;
-    private Statements statements;
+    private Sql statements;
 
     /** An order by the ids that the venue has. The orderId 0 stands for any order that has no entry of its own. */
     public record Key(int participantId, String clOrdId, long orderId)
@@ -152,7 +151,7 @@ public final class GivenIds implements AutoCloseable
             });
     }
 
-    private static void delete(final Statements sql, final Key key)
+    private static void delete(final Sql sql, final Key key)
     {
         sql.update("DELETE FROM given_ids" + BY_KEY, key.participantId, key.clOrdId, key.orderId);
     }
@@ -162,7 +161,7 @@ public final class GivenIds implements AutoCloseable
         return new Entry(new Key(row.getInt(1), row.getString(2), row.getLong(3)), row.getString(4), row.getString(5));
     }
 
-    private CompletableFuture<Void> write(final Consumer<Statements> change)
+    private CompletableFuture<Void> write(final Consumer<Sql> change)
     {
         return run(sql ->
         {
@@ -172,13 +171,13 @@ public final class GivenIds implements AutoCloseable
     }
 
     /** Tries twice: a kept connection may have died with its server, or another gateway may write the same entry. */
-    private <T> CompletableFuture<T> run(final Function<Statements, T> work)
+    private <T> CompletableFuture<T> run(final Function<Sql, T> work)
     {
         return completedFuture(work).thenApplyAsync(this::commit, thread)
             .exceptionallyAsync(firstFailure -> commit(work), thread);
     }
 
-    private <T> T commit(final Function<Statements, T> work)
+    private <T> T commit(final Function<Sql, T> work)
     {
         try
         {
@@ -191,7 +190,7 @@ public final class GivenIds implements AutoCloseable
                 Sql.execute(connection,
                     schema.database().isShared() ? "SET synchronous_commit = on" : "PRAGMA synchronous = FULL");
                 connection.setAutoCommit(false);
-                statements = new Statements(connection);
+                statements = Sql.caching(connection);
             }
             final T result = work.apply(statements);
             connection.commit();

@@ -1,7 +1,7 @@
 package io.gavel.trading.records;
 
 import io.gavel.client.ExecutionReport;
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradeReversedDecoder;
@@ -305,7 +305,7 @@ final class Holdings
     {
         flush();
         evict();
-        final Statements sql = tables.now();
+        final Sql sql = tables.now();
         sql.update("DELETE FROM record_balances");
         sql.update("DELETE FROM record_positions");
         sql.update("UPDATE record_accounts SET is_complete = 0");
@@ -328,12 +328,12 @@ final class Holdings
 
     void flush()
     {
-        final Statements sql = tables.now();
+        final Sql sql = tables.now();
         takeChanges().accept(sql);
     }
 
     /** Gives what writes the changes so far, on any thread. No commit is under way. */
-    Consumer<Statements> takeChanges()
+    Consumer<Sql> takeChanges()
     {
         final List<Object[]> balanceRows =
             changedBalances.stream().map(key -> new Object[]{key.accountId(), key.id(), balances.get(key)}).toList();

@@ -1,6 +1,6 @@
 package io.gavel.trading.records;
 
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 
 import java.util.List;
 
@@ -18,13 +18,13 @@ final class Lateness
     {
     }
 
-    static long ns(final Statements sql)
+    static long ns(final Sql sql)
     {
         return sql.number("SELECT MAX(late_ns) FROM " + TABLE);
     }
 
     /** Takes note of rows that are about to be appended. */
-    static void note(final Statements sql, final List<Row> rows)
+    static void note(final Sql sql, final List<Row> rows)
     {
         long newestNs = Math.max(sql.number("SELECT MAX(newest_ns) FROM " + TABLE),
             sql.number("SELECT MAX(last_ns) FROM record_batches"));

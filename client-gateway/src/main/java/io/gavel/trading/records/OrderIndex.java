@@ -1,6 +1,6 @@
 package io.gavel.trading.records;
 
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 import io.gavel.trading.records.Blocks.Block;
 import io.gavel.trading.records.Blocks.Choice;
 import io.gavel.trading.records.Blocks.Span;
@@ -40,7 +40,7 @@ final class OrderIndex
     private static final String RUNS =
         "SELECT last_id, level, parts FROM record_index WHERE participant_id = ? AND part = 0 AND ";
 
-    private final Statements sql;
+    private final Sql sql;
     private final Blocks blocks;
     // Of each participant who was written for: his blocks behind his last run.
     private final Int2IntHashMap unindexed = new Int2IntHashMap(-1);
@@ -67,7 +67,7 @@ final class OrderIndex
     {
     }
 
-    OrderIndex(final Statements sql, final Blocks blocks)
+    OrderIndex(final Sql sql, final Blocks blocks)
     {
         this.sql = sql;
         this.blocks = blocks;

@@ -4,8 +4,8 @@ import io.gavel.client.OutOfReachException;
 import io.gavel.database.Database;
 import io.gavel.database.PostgresDatabase;
 import io.gavel.database.Schema;
+import io.gavel.database.Sql;
 import io.gavel.database.SqliteDatabase;
-import io.gavel.database.Statements;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
@@ -152,7 +152,7 @@ public final class Records extends Projection<RecordsReader>
         try (Connection connection = database.connect())
         {
             Tables.schema(database).migrate(connection);
-            coverage.check(database, new Statements(connection));
+            coverage.check(database, Sql.caching(connection));
         }
         catch (final SQLException e)
         {
@@ -312,7 +312,7 @@ public final class Records extends Projection<RecordsReader>
     protected boolean claim(final Connection connection) throws SQLException
     {
         final boolean isWriter = schema.claim(connection);
-        coverage.check(database, new Statements(connection));
+        coverage.check(database, Sql.caching(connection));
         return isWriter;
     }
 
@@ -320,7 +320,7 @@ public final class Records extends Projection<RecordsReader>
     protected void checkFormat(final Connection connection) throws SQLException
     {
         schema.check(connection);
-        coverage.check(database, new Statements(connection));
+        coverage.check(database, Sql.caching(connection));
     }
 
     @Override
@@ -338,7 +338,7 @@ public final class Records extends Projection<RecordsReader>
     }
 
     /** Another gateway of a shared database may have left participants out since the last look. */
-    void checkCoverage(final Statements sql)
+    void checkCoverage(final Sql sql)
     {
         if (database.isShared())
         {

@@ -1,7 +1,7 @@
 package io.gavel.trading.records;
 
 import io.gavel.client.ExecutionReport;
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdStatus;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  */
 public final class RecordsReader
 {
-    final Statements sql;
+    final Sql sql;
     final RowStore store;
     final Catalog catalog;
 
@@ -63,7 +63,7 @@ public final class RecordsReader
     RecordsReader(final Connection connection, final Catalog catalog)
     {
         this.catalog = catalog;
-        sql = new Statements(connection);
+        sql = Sql.caching(connection);
         store = new RowStore(sql);
     }
 

@@ -5,7 +5,6 @@ import io.gavel.client.query.WireEnum;
 import io.gavel.client.session.MessageAdapter;
 import io.gavel.database.Database;
 import io.gavel.database.Sql;
-import io.gavel.database.Statements;
 import io.gavel.events.TypedEvents;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.VenueSnapshot;
@@ -158,7 +157,7 @@ final class RecordsWriter implements ProjectionWriter
 
     private void load() throws SQLException
     {
-        final Statements sql = tables.now();
+        final Sql sql = tables.now();
         store = new RowStore(sql);
         store.listYoung();
         trimmer = new Trimmer(store, limits);
@@ -266,7 +265,7 @@ final class RecordsWriter implements ProjectionWriter
             clear();
         }
         final long lastNs = newestNs;
-        final Statements sql = tables.now();
+        final Sql sql = tables.now();
         live.close();
         takeChanges().accept(sql);
         forgetOrders();
@@ -294,7 +293,7 @@ final class RecordsWriter implements ProjectionWriter
         new TypedEvents()
             .on(new SnapshotEpochDecoder(), restore -> epochs[0] = epochs[0].then(restore.epoch(), restore.afterSeq()))
             .onSnapshot(snapshot);
-        final Statements sql = tables.now();
+        final Sql sql = tables.now();
         final long venueId = sql.number("SELECT venue_id FROM " + Tables.REACHED.tables());
         final int ownEpoch = (int)sql.number("SELECT epoch FROM " + Tables.REACHED.tables());
         return (0 == venueId || venueId == snapshot.place().venueId()) && eventSeq <= epochs[0].keptSeq(ownEpoch, 0);
@@ -716,12 +715,12 @@ final class RecordsWriter implements ProjectionWriter
     {
         live.close();
         skipTo(reached.eventSeq());
-        final Statements sql = tables.now();
+        final Sql sql = tables.now();
         endTransaction(reached).accept(sql);
     }
 
     /** Gives what writes the transaction and commits it, on any thread. */
-    private Consumer<Statements> endTransaction(final Checkpoint reached)
+    private Consumer<Sql> endTransaction(final Checkpoint reached)
     {
         final int addedRows = changes.rows.size();
         final long reachedNs = newestNs;
@@ -745,7 +744,7 @@ final class RecordsWriter implements ProjectionWriter
     }
 
     /** Gives what writes all that is only in memory so far. No commit is under way. */
-    private Consumer<Statements> takeChanges()
+    private Consumer<Sql> takeChanges()
     {
         cacheWritten();
         final Changes taken = changes;
@@ -755,7 +754,7 @@ final class RecordsWriter implements ProjectionWriter
         // The cache keeps them at least until they are committed.
         aged.forEach(order -> cachedOrders.put(order.newest().orderId(), order.newest()));
         final long youngId = young.firstId();
-        final Consumer<Statements> rows = holdings.takeChanges().andThen(sql -> store.append(taken, aged, youngId));
+        final Consumer<Sql> rows = holdings.takeChanges().andThen(sql -> store.append(taken, aged, youngId));
         final byte[] terms = nextTerms;
         final boolean hasNewTerms = terms != committedTerms;
         committedTerms = terms;

@@ -1,6 +1,6 @@
 package io.gavel.trading.records;
 
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 import io.gavel.schema.ExecType;
 import io.gavel.trading.records.Blocks.Batches;
 import io.gavel.trading.records.Blocks.Span;
@@ -23,7 +23,7 @@ final class Rewind
     /** Commits nothing. Gives false, and changes nothing, where one of the events can't be taken back. */
     static boolean to(final long keptSeq, final RowStore store, final Catalog catalog, final Holdings holdings)
     {
-        final Statements sql = store.sql;
+        final Sql sql = store.sql;
         if (0 == sql.number(
             "SELECT COUNT(*) FROM record_state WHERE settled_seq <= ? AND forgotten_seq <= ?", keptSeq, keptSeq))
         {

@@ -1,6 +1,6 @@
 package io.gavel.trading.records;
 
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 import io.gavel.trading.records.Blocks.Batches;
 import io.gavel.trading.records.Blocks.Choice;
 import io.gavel.trading.records.Blocks.Span;
@@ -22,11 +22,11 @@ final class RowStore
     /** Of one batch. */
     static final int ROWS_MAX = 20_000;
 
-    final Statements sql;
+    final Sql sql;
     final Blocks blocks;
     final OrderIndex index;
 
-    RowStore(final Statements sql)
+    RowStore(final Sql sql)
     {
         this.sql = sql;
         blocks = new Blocks(sql);
@@ -34,7 +34,7 @@ final class RowStore
     }
 
     /** The newest row of an open order; empty where it is not open, or young. */
-    static Optional<Row> newestOfOpen(final Statements sql, final long orderId)
+    static Optional<Row> newestOfOpen(final Sql sql, final long orderId)
     {
         return sql.first(row -> new Row(row.getLong(1), row.getInt(2), 0, orderId, row.getBytes(3)),
             "SELECT last_id, participant_id, body FROM record_aged WHERE order_id = ?", orderId);

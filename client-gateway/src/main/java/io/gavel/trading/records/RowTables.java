@@ -3,7 +3,7 @@ package io.gavel.trading.records;
 import io.gavel.database.Database;
 import io.gavel.database.DatabaseException;
 import io.gavel.database.Migration;
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 import io.gavel.gateway.projection.Progress;
 
 import java.sql.Connection;
@@ -69,8 +69,8 @@ final class RowTables
     {
         try (Connection reading = database.connect())
         {
-            final Statements old = new Statements(reading);
-            final Statements sql = new Statements(connection);
+            final Sql old = Sql.caching(reading);
+            final Sql sql = Sql.caching(connection);
             sql.update("DELETE FROM record_reached_epoch");
             copy(old, "event_seq, position, time_ns", REACHED.table(), sql, "record_reached");
             copy(old, "venue_id, epoch", "updates_reached_epoch", sql, "record_reached_epoch");
@@ -103,7 +103,7 @@ final class RowTables
     }
 
     private static void copy(
-        final Statements old, final String columns, final String from, final Statements sql, final String to)
+        final Sql old, final String columns, final String from, final Sql sql, final String to)
     {
         final int count = columns.split(",").length;
         sql.updateEach("INSERT INTO " + to + " VALUES (?" + ", ?".repeat(count - 1) + ")", old.list(row ->

@@ -5,7 +5,6 @@ import io.gavel.database.Migration;
 import io.gavel.database.Schema;
 import io.gavel.database.Sql;
 import io.gavel.database.SqliteDatabase;
-import io.gavel.database.Statements;
 import io.gavel.gateway.projection.Progress;
 
 import java.sql.Connection;
@@ -146,19 +145,19 @@ final class Tables
     }
 
     /** Notes that rows from before a log time may be missing. */
-    static void completeFrom(final Statements sql, final long timeNs)
+    static void completeFrom(final Sql sql, final long timeNs)
     {
         sql.update("UPDATE record_state SET complete_ns = ? WHERE complete_ns < ?", timeNs, timeNs);
     }
 
     /** Notes that rows of the events up to one may be missing. */
-    static void forgetUpTo(final Statements sql, final long lastSeq)
+    static void forgetUpTo(final Sql sql, final long lastSeq)
     {
         sql.update("UPDATE record_state SET forgotten_seq = ? WHERE forgotten_seq < ?", lastSeq, lastSeq);
     }
 
     /** Counts what the blocks and their index take. */
-    static void addBytes(final Statements sql, final long bytes)
+    static void addBytes(final Sql sql, final long bytes)
     {
         if (0 != bytes)
         {
@@ -167,7 +166,7 @@ final class Tables
     }
 
     /** Deletes a participant's rows and positions. It stays known whose his accounts are. */
-    static void deleteParticipant(final Statements sql, final int participantId)
+    static void deleteParticipant(final Sql sql, final int participantId)
     {
         final String own = " WHERE participant_id = ?";
         addBytes(sql,

@@ -2,7 +2,6 @@ package io.gavel.trading.records;
 
 import io.gavel.database.Database;
 import io.gavel.database.Sql;
-import io.gavel.database.Statements;
 import io.gavel.process.Threads;
 import org.agrona.CloseHelper;
 
@@ -19,19 +18,19 @@ import java.util.function.Consumer;
 final class WriterTables implements AutoCloseable
 {
     private final Database database;
-    private final Statements own;
+    private final Sql own;
     private final ExecutorService committer = Executors.newSingleThreadExecutor(Threads.daemons("records-commit"));
     private CompletableFuture<Void> committing = CompletableFuture.completedFuture(null);
     // Whether the present transaction, and the one being committed, may have changes that the writer does not remember.
     private boolean hasUncachedChanges;
     private boolean commitsUncachedChanges;
     private Connection second;
-    private Statements committed;
+    private Sql committed;
 
     WriterTables(final Database database, final Connection connection)
     {
         this.database = database;
-        own = new Statements(connection);
+        own = Sql.caching(connection);
     }
 
     /** Waits for a commit that is under way, and fails with it. */
@@ -41,7 +40,7 @@ final class WriterTables implements AutoCloseable
     }
 
     /** The present transaction, to change or to read. */
-    Statements now()
+    Sql now()
     {
         awaitCommit();
         onUncachedChanges();
@@ -55,7 +54,7 @@ final class WriterTables implements AutoCloseable
     }
 
     /** To read rows of which the writer remembers no change. */
-    Statements unchanged()
+    Sql unchanged()
     {
         // A writer that has lost a shared database would read rows of its own future over a second connection.
         if (committing.isDone() || commitsUncachedChanges || database.isShared())
@@ -66,7 +65,7 @@ final class WriterTables implements AutoCloseable
         return null == committed ? connect() : committed;
     }
 
-    private Statements connect()
+    private Sql connect()
     {
         Sql.run("cannot read the records", () ->
         {
@@ -74,7 +73,7 @@ final class WriterTables implements AutoCloseable
             // A transaction that stayed open would keep the file's log from being used again.
             second.setAutoCommit(true);
         });
-        committed = new Statements(second);
+        committed = Sql.caching(second);
         return committed;
     }
 
@@ -84,7 +83,7 @@ final class WriterTables implements AutoCloseable
     }
 
     /** Ends the present transaction by work that another thread does. */
-    CompletableFuture<Void> commitBehind(final Consumer<Statements> work)
+    CompletableFuture<Void> commitBehind(final Consumer<Sql> work)
     {
         awaitCommit();
         commitsUncachedChanges = hasUncachedChanges;

@@ -1,6 +1,6 @@
 package io.gavel.trading.records;
 
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,7 +25,7 @@ class DayStartsTest
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite::memory:"))
         {
             DayStarts.create(connection);
-            final Statements sql = new Statements(connection);
+            final Sql sql = Sql.caching(connection);
 
             DayStarts.onRollSet(sql, NOW_NS, secondOfDay, zone);
 

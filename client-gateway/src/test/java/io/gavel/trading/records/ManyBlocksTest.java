@@ -3,7 +3,6 @@ package io.gavel.trading.records;
 import io.gavel.database.Database;
 import io.gavel.database.Sql;
 import io.gavel.database.SqliteDatabase;
-import io.gavel.database.Statements;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.gateway.projection.Retention;
@@ -280,14 +279,14 @@ class ManyBlocksTest
             orders.other();
             happen(3);
         }
-        final RowStore store = new RowStore(new Statements(connection));
+        final RowStore store = new RowStore(Sql.caching(connection));
         store.listYoung();
         final List<Row> imported = new ArrayList<>();
         final List<Row> rows = reader.rows(0, Integer.MAX_VALUE);
         for (final Row row : rows)
         {
             if (String.valueOf(row.newClOrdId()).startsWith("resting-") && row.orderId() > 0 &&
-                RowStore.newestOfOpen(new Statements(connection), row.orderId()).isPresent())
+                RowStore.newestOfOpen(Sql.caching(connection), row.orderId()).isPresent())
             {
                 // One event later, where no row is.
                 final byte[] body = row.body().clone();

@@ -7,7 +7,6 @@ import io.gavel.database.Database;
 import io.gavel.database.Schema;
 import io.gavel.database.Sql;
 import io.gavel.database.SqliteDatabase;
-import io.gavel.database.Statements;
 import io.gavel.gateway.FrozenStores;
 import io.gavel.gateway.ReplayedBatches;
 import io.gavel.gateway.feed.Checkpoint;
@@ -700,7 +699,7 @@ class RecordsTest
 
     private static List<String> rows(final Connection connection) throws SQLException
     {
-        final Statements sql = new Statements(connection);
+        final Sql sql = Sql.caching(connection);
         new RowStore(sql).listYoung();
         final List<String> rows = Stream.of("id, last_id, LENGTH(body) FROM record_blocks",
             "order_id, first_id, last_id FROM record_aged", "account_id, asset_id, minor FROM record_balances",

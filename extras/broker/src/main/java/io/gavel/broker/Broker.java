@@ -130,9 +130,9 @@ public final class Broker implements AutoCloseable
     public CompletableFuture<Notice> bookNotice(
         final String venue, final long execId, final Notice notice, final boolean isForced)
     {
-        return database.write(sql ->
+        return database.write(tables ->
         {
-            new Books(sql, settings).suspense.bookNotice(venue, execId, notice, isForced);
+            new Books(tables, settings).suspense.bookNotice(venue, execId, notice, isForced);
             return notice;
         });
     }
@@ -146,17 +146,17 @@ public final class Broker implements AutoCloseable
     /** Goes on as if a venue had made an action. It gets orders again, and the house pays the rest of a dividend. */
     public CompletableFuture<BookedAction> waive(final long actionId, final String venue)
     {
-        return database.write(sql ->
+        return database.write(tables ->
         {
-            new CorporateActions(new Books(sql, settings)).waive(actionId, venue);
-            return CorporateActions.list(sql, actionId + 1, 1).get(0);
+            new CorporateActions(new Books(tables, settings)).waive(actionId, venue);
+            return CorporateActions.list(tables, actionId + 1, 1).get(0);
         });
     }
 
     /** The splits and dividends that the venues have made. */
     public List<BookedAction> corporateActions(final long beforeId, final int limit)
     {
-        return database.read(sql -> CorporateActions.list(sql, beforeId, page(limit)));
+        return database.read(tables -> CorporateActions.list(tables, beforeId, page(limit)));
     }
 
     /** Every asset of the ledger, by ascending id. */
@@ -187,7 +187,7 @@ public final class Broker implements AutoCloseable
     /** What a customer owes the house, by symbol. What the customer gets of an asset pays the debt in it first. */
     public Map<String, BigDecimal> debts(final long customerId)
     {
-        return database.read(sql -> Ledger.debts(sql, customerId));
+        return database.read(tables -> Ledger.debts(tables, customerId));
     }
 
     /** The customers who have debts. */
@@ -335,7 +335,7 @@ public final class Broker implements AutoCloseable
 
     private <T> CompletableFuture<T> request(final Function<Requests, T> work)
     {
-        return database.write(sql -> work.apply(new Requests(new Books(sql, settings))));
+        return database.write(tables -> work.apply(new Requests(new Books(tables, settings))));
     }
 
     private CompletableFuture<Order> wakeAfter(final CompletableFuture<Order> stored)
@@ -346,7 +346,7 @@ public final class Broker implements AutoCloseable
 
     private <T> List<T> list(final Class<T> type, final String query, final Object... arguments)
     {
-        return database.read(sql -> sql.list(type, query, arguments));
+        return database.read(tables -> tables.list(type, query, arguments));
     }
 
     private static int page(final int limit)

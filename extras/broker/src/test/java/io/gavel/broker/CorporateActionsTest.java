@@ -246,10 +246,10 @@ class CorporateActionsTest
         firm.broker.close();
         try (Database database = new Database(firm.settings().database(), UnaryOperator.identity()))
         {
-            database.write(sql ->
+            database.write(tables ->
             {
                 // A market data gateway that was started between the two knows only the terms of the second.
-                final Books books = new Books(sql, firm.settings());
+                final Books books = new Books(tables, firm.settings());
                 final long id = new Custody(books, Firm.HOME).omnibus().transferId();
                 final VenueAsset.Name shares = new VenueAsset.Name(0, "AAPL");
                 final VenueAsset.Name cash = new VenueAsset.Name(0, "USD");

@@ -1,7 +1,8 @@
 package io.gavel.broker;
 
 import io.gavel.broker.store.Database;
-import io.gavel.broker.store.Sql;
+import io.gavel.broker.store.Tables;
+import io.gavel.database.DatabaseException;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.schema.Side;
 import org.junit.jupiter.api.Tag;
@@ -42,22 +43,23 @@ class DatabaseTest
         try (Database database = open())
         {
             final CompletableFuture<Object> gate = new CompletableFuture<>();
-            database.write(sql -> gate.join());
-            final CompletableFuture<Integer> first = database.write(sql -> note(sql, 1));
-            final CompletableFuture<Integer> refused = database.write(sql ->
+            database.write(tables -> gate.join());
+            final CompletableFuture<Integer> first = database.write(tables -> note(tables, 1));
+            final CompletableFuture<Integer> refused = database.write(tables ->
             {
-                RefusedException.require(note(sql, 2) == 0, "too late");
+                RefusedException.require(note(tables, 2) == 0, "too late");
                 return 0;
             });
-            final CompletableFuture<Integer> duplicate = database.write(sql -> note(sql, 3) + note(sql, 1));
-            final CompletableFuture<Integer> last = database.write(sql -> note(sql, 4));
+            final CompletableFuture<Integer> duplicate = database.write(tables -> note(tables, 3) + note(tables, 1));
+            final CompletableFuture<Integer> last = database.write(tables -> note(tables, 4));
             gate.complete(null);
 
             assertEquals(2, first.join() + last.join());
             Firm.refused(RefusedException.Code.INVALID, refused);
-            assertInstanceOf(Sql.Failure.class, assertThrows(CompletionException.class, duplicate::join).getCause());
+            assertInstanceOf(DatabaseException.class,
+                assertThrows(CompletionException.class, duplicate::join).getCause());
             assertEquals(List.of(1L, 4L),
-                database.read(sql -> sql.list(Long.class, "SELECT incident_id FROM incidents")));
+                database.read(tables -> tables.list(Long.class, "SELECT incident_id FROM incidents")));
         }
     }
 
@@ -67,13 +69,13 @@ class DatabaseTest
         try (Database database = open(); Connection connection = DriverManager.getConnection(Firm.sqlite(directory));
             Statement statement = connection.createStatement())
         {
-            database.write(sql -> note(sql, 1)).join();
+            database.write(tables -> note(tables, 1)).join();
             final long term = database.term();
 
             statement.execute("UPDATE broker SET version = 0");
 
             Firm.until(() -> database.term() > term);
-            Firm.refused(RefusedException.Code.UNAVAILABLE, database.writeAsLeader(term, sql -> note(sql, 2)));
+            Firm.refused(RefusedException.Code.UNAVAILABLE, database.writeAsLeader(term, tables -> note(tables, 2)));
         }
     }
 
@@ -83,18 +85,18 @@ class DatabaseTest
         final Database database = open();
         final CompletableFuture<Object> gate = new CompletableFuture<>();
         final CompletableFuture<Object> begun = new CompletableFuture<>();
-        database.write(sql -> begun.complete(null) ? gate.join() : null);
+        database.write(tables -> begun.complete(null) ? gate.join() : null);
         // A writer that begins later takes a part of the queue, and so makes room for the last one.
         begun.join();
         final List<CompletableFuture<Object>> queued =
-            IntStream.range(0, 20_000).mapToObj(i -> database.write(sql -> null)).toList();
+            IntStream.range(0, 20_000).mapToObj(i -> database.write(tables -> null)).toList();
 
         Firm.refused(RefusedException.Code.UNAVAILABLE, queued.get(queued.size() - 1));
         gate.complete(null);
         database.close();
 
         assertTrue(queued.stream().allMatch(CompletableFuture::isDone));
-        Firm.refused(RefusedException.Code.UNAVAILABLE, database.write(sql -> null));
+        Firm.refused(RefusedException.Code.UNAVAILABLE, database.write(tables -> null));
     }
 
     @Test
@@ -112,7 +114,7 @@ class DatabaseTest
             }
             try (Database database = new Database(url, UnaryOperator.identity()))
             {
-                assertEquals(List.of("read committed, on"), database.write(sql -> sql.list(String.class,
+                assertEquals(List.of("read committed, on"), database.write(tables -> tables.list(String.class,
                     "SELECT current_setting('transaction_isolation') || ', ' || current_setting('synchronous_commit')"))
                     .join());
             }
@@ -127,7 +129,7 @@ class DatabaseTest
             assertEquals(PosixFilePermissions.fromString("rw-------"),
                 Files.getPosixFilePermissions(directory.resolve("broker.db")));
             assertRefusal("several instances need PostgreSQL");
-            database.write(sql -> sql.update("UPDATE broker SET format = ?", Database.format() + 1)).join();
+            database.write(tables -> tables.update("UPDATE broker SET format = ?", Database.format() + 1)).join();
         }
         assertRefusal("use a later release");
 
@@ -204,7 +206,8 @@ class DatabaseTest
         try (Database database = open())
         {
             return database.read(
-                sql -> sql.list(String.class, "SELECT sql FROM sqlite_master WHERE sql IS NOT NULL ORDER BY name"));
+                tables -> tables.list(String.class,
+                "SELECT sql FROM sqlite_master WHERE sql IS NOT NULL ORDER BY name"));
         }
     }
 
@@ -219,8 +222,8 @@ class DatabaseTest
         return new Database(Firm.sqlite(directory), UnaryOperator.identity());
     }
 
-    private static int note(final Sql sql, final long id)
+    private static int note(final Tables tables, final long id)
     {
-        return sql.update("INSERT INTO incidents VALUES (?, 0, '')", id);
+        return tables.update("INSERT INTO incidents VALUES (?, 0, '')", id);
     }
 }

@@ -269,7 +269,7 @@ final class Firm implements AutoCloseable
 
     <T> List<T> all(final Class<T> type, final String table)
     {
-        return broker.database().read(sql -> sql.list(type, "SELECT * FROM " + table));
+        return broker.database().read(tables -> tables.list(type, "SELECT * FROM " + table));
     }
 
     /** Waits until the ledger has what the venue has, and checks every invariant of the books. */

@@ -45,12 +45,12 @@ class LostBustTest
 
             try (Database database = new Database(Firm.sqlite(directory), UnaryOperator.identity()))
             {
-                final Consumer<Consumer<Books>> write = work -> database.write(sql ->
+                final Consumer<Consumer<Books>> write = work -> database.write(tables ->
                 {
-                    work.accept(new Books(sql, firm.settings()));
+                    work.accept(new Books(tables, firm.settings()));
                     return null;
                 }).join();
-                final Omnibus place = database.read(sql -> Books.places(sql, Firm.HOME)).get(0);
+                final Omnibus place = database.read(tables -> Books.places(tables, Firm.HOME)).get(0);
                 final long tradeId = place.execId();
                 final List<Execution> changes = List.of(
                     change(tradeId + 1, "8", "90", "0.72"), change(tradeId + 2, "5", "80", "0.4"), bust(tradeId + 3));
@@ -81,7 +81,7 @@ class LostBustTest
     private static String balances(final Database database, final long customerId)
     {
         return database.read(
-            sql -> sql.list(Balance.class, "SELECT * FROM balances WHERE account = ? ORDER BY asset", customerId))
+            tables -> tables.list(Balance.class, "SELECT * FROM balances WHERE account = ? ORDER BY asset", customerId))
             .stream().map(each -> each.asset() + " " + Firm.text(each.balance())).collect(Collectors.joining(", "));
     }
 }

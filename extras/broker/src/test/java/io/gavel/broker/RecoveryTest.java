@@ -102,7 +102,8 @@ class RecoveryTest
         final Order canceled = storeWithoutSending();
         try (Database database = new Database(Firm.sqlite(directory), UnaryOperator.identity()))
         {
-            database.write(sql -> new Requests(new Books(sql, firm.settings())).cancel(alice, "c", canceled.orderId()))
+            database.write(tables -> new Requests(new Books(tables, firm.settings()))
+                .cancel(alice, "c", canceled.orderId()))
                 .join();
         }
         firm.start();
@@ -215,14 +216,15 @@ class RecoveryTest
         firm.broker.close();
         try (Database database = new Database(Firm.sqlite(directory), UnaryOperator.identity()))
         {
-            final Supplier<CompletableFuture<Order>> place = () -> database.write(sql ->
-                new Requests(new Books(sql, firm.settings())).place(alice, firm.key(), Firm.limit(Side.BUY, 1, "1")));
+            final Supplier<CompletableFuture<Order>> place = () -> database.write(tables ->
+                new Requests(new Books(tables, firm.settings()))
+                .place(alice, firm.key(), Firm.limit(Side.BUY, 1, "1")));
             place.get().join();
             place.get().join();
 
             // This stands for the orders in between. A failed statement makes the writer forget its rows.
-            database.write(sql -> sql.update("UPDATE orders SET order_id = 32767 WHERE order_id = 2")).join();
-            database.write(sql -> sql.update("INSERT INTO broker VALUES (NULL, '', 0, '')")).exceptionally(e -> 0)
+            database.write(tables -> tables.update("UPDATE orders SET order_id = 32767 WHERE order_id = 2")).join();
+            database.write(tables -> tables.update("INSERT INTO broker VALUES (NULL, '', 0, '')")).exceptionally(e -> 0)
                 .join();
 
             assertEquals(32_768, place.get().join().orderId());

@@ -1,13 +1,13 @@
 package io.gavel.notifier;
 
 import com.interaso.webpush.WebPush;
+import io.gavel.database.Sql;
 import io.gavel.http.ApiException;
 import tools.jackson.databind.JsonNode;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.util.Base64;
 import java.util.EnumMap;
@@ -58,7 +58,7 @@ record ContactChanges(NotifierSettings settings, Queues queues, Keys keys, Clock
     }
 
     /** The address gets a mail with a link, and nothing else until that is opened. */
-    Contacts setAddress(final Transaction sql, final String person, final JsonNode body) throws SQLException
+    Contacts setAddress(final Sql sql, final String person, final JsonNode body)
     {
         require(Channel.EMAIL);
         final String text = text(only(body, "address"), "address").strip();
@@ -91,7 +91,7 @@ record ContactChanges(NotifierSettings settings, Queues queues, Keys keys, Clock
     }
 
     /** Follows a link in a mail. Returns false where its address is no longer the person's, or it has expired. */
-    boolean followLink(final Transaction sql, final String token, final boolean isConfirmation) throws SQLException
+    boolean followLink(final Sql sql, final String token, final boolean isConfirmation)
     {
         if (!token.matches("([\\w-]{4}){0,50}([\\w-]{2,3})?\\.[\\w-]{32}"))
         {
@@ -122,7 +122,7 @@ record ContactChanges(NotifierSettings settings, Queues queues, Keys keys, Clock
     }
 
     /** Takes a subscription as a browser's {@code PushSubscription.toJSON()} gives it. */
-    Contacts addBrowser(final Transaction sql, final String person, final JsonNode body) throws SQLException
+    Contacts addBrowser(final Sql sql, final String person, final JsonNode body)
     {
         require(Channel.PUSH);
         final String endpoint = text(only(body, "endpoint", "keys", "expirationTime"), "endpoint");
@@ -167,7 +167,7 @@ record ContactChanges(NotifierSettings settings, Queues queues, Keys keys, Clock
         return text;
     }
 
-    Contacts setWebhook(final Transaction sql, final String person, final JsonNode body) throws SQLException
+    Contacts setWebhook(final Sql sql, final String person, final JsonNode body)
     {
         final String url = text(only(body, "url"), "url");
         Poster.check("url", url, Poster.URL_LENGTH_MAX, settings.allowedNetworks());
@@ -175,7 +175,7 @@ record ContactChanges(NotifierSettings settings, Queues queues, Keys keys, Clock
     }
 
     /** Also ends the pauses of all the person's webhooks, those of alerts included. An empty URL stands for none. */
-    Contacts replaceWebhook(final Transaction sql, final String person, final String url) throws SQLException
+    Contacts replaceWebhook(final Sql sql, final String person, final String url)
     {
         final Contacts changed = Contacts.change(sql, person, contacts ->
         {
@@ -189,7 +189,7 @@ record ContactChanges(NotifierSettings settings, Queues queues, Keys keys, Clock
     }
 
     /** The old secret signs beside the new one for a while, so that a receiver can change over without a gap. */
-    Contacts rotateSecret(final Transaction sql, final String person, final JsonNode body) throws SQLException
+    Contacts rotateSecret(final Sql sql, final String person, final JsonNode body)
     {
         final JsonNode given = only(body, "keepOldSeconds").path("keepOldSeconds");
         final long seconds = given.isMissingNode() ? DAY_MS / 1_000 : given.isInt() ? given.intValue() : -1;

@@ -2,6 +2,7 @@ package io.gavel.notifier;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.gavel.database.Sql;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
@@ -76,27 +77,27 @@ final class Contacts
     }
 
     /** Those of some people. One who has none gets empty ones. */
-    static Map<String, Contacts> of(final Transaction sql, final Stream<String> people) throws SQLException
+    static Map<String, Contacts> of(final Sql sql, final Stream<String> people)
     {
         final List<String> names = people.distinct().toList();
         final Map<String, Contacts> found = new HashMap<>();
         if (!names.isEmpty())
         {
             sql.list(row -> found.put(row.getString(1), parse(row.getString(2))),
-                "SELECT person, contacts FROM notifier_people WHERE person" + sql.isAmong(), sql.texts(names));
+                "SELECT person, contacts FROM notifier_people WHERE person" + Dialect.isAmong(sql),
+                Dialect.texts(sql, names));
         }
         names.forEach(name -> found.computeIfAbsent(name, absent -> new Contacts()));
         return found;
     }
 
-    static Contacts of(final Transaction sql, final String person) throws SQLException
+    static Contacts of(final Sql sql, final String person)
     {
         return of(sql, Stream.of(person)).get(person);
     }
 
     /** Changes a person's contacts within a transaction, and gives them as they are then. */
-    static Contacts change(final Transaction sql, final String person, final Consumer<Contacts> change)
-        throws SQLException
+    static Contacts change(final Sql sql, final String person, final Consumer<Contacts> change)
     {
         // The write locks the row.
         final Contacts contacts = sql.list(row -> parse(row.getString(1)), "INSERT INTO notifier_people VALUES (?, " +

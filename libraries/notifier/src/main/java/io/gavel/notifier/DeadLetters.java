@@ -1,6 +1,7 @@
 package io.gavel.notifier;
 
-import java.sql.SQLException;
+import io.gavel.database.Sql;
+
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ public final class DeadLetters
         return store.run(sql -> counts(sql, clock.millis()));
     }
 
-    static List<Count> counts(final Transaction sql, final long nowMs) throws SQLException
+    static List<Count> counts(final Sql sql, final long nowMs)
     {
         final String of = " FROM notifier_messages WHERE channel = ? AND state ";
         final List<Count> counts = new ArrayList<>();

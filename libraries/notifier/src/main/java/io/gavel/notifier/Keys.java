@@ -1,11 +1,11 @@
 package io.gavel.notifier;
 
 import com.interaso.webpush.VapidKeys;
+import io.gavel.database.Sql;
 import io.gavel.http.ApiException;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.sql.SQLException;
 import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -27,9 +27,9 @@ final class Keys
         }
     }
 
-    private Void read(final Transaction sql) throws SQLException
+    private Void read(final Sql sql)
     {
-        if (sql.number("SELECT id FROM notifier_keys").isEmpty())
+        if (!sql.exists("SELECT id FROM notifier_keys"))
         {
             final VapidKeys made = VapidKeys.generate();
             sql.update("INSERT INTO notifier_keys VALUES (1, ?, ?, ?) ON CONFLICT DO NOTHING",

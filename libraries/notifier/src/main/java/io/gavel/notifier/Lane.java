@@ -1,10 +1,10 @@
 package io.gavel.notifier;
 
+import io.gavel.database.Sql;
 import io.github.bucket4j.Bucket;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -178,9 +178,9 @@ final class Lane
             return false;
         }
         return store.run(
-            sql -> !due(sql, nowMs, underWay.values(), 1, "").isEmpty() || nowMs >= leaseUntilMs && sql.number(
+            sql -> !due(sql, nowMs, underWay.values(), 1, "").isEmpty() || nowMs >= leaseUntilMs && sql.exists(
             "SELECT 1 FROM notifier_messages WHERE channel = ? AND state = " + Message.SENDING + " LIMIT 1",
-            channel.name()).isPresent());
+            channel.name()));
     }
 
     // During an outage, one message at a time finds out whether it is over.
@@ -229,8 +229,7 @@ final class Lane
     }
 
     /** Takes or renews the lease. A sweep tries again what is stored as under way, and is not. */
-    private boolean lease(final Transaction sql, final long nowMs, final boolean sweeps, final Set<String> own)
-        throws SQLException
+    private boolean lease(final Sql sql, final long nowMs, final boolean sweeps, final Set<String> own)
     {
         if (0 == sql.update("INSERT INTO notifier_senders VALUES (?, ?, ?) ON CONFLICT (channel) DO UPDATE " +
             "SET sender = excluded.sender, until_ms = excluded.until_ms WHERE notifier_senders.sender = " +
@@ -240,7 +239,7 @@ final class Lane
         }
         if (sweeps)
         {
-            sql.batch("UPDATE notifier_messages SET state = " + Message.WAITING + " WHERE id = ? AND state = " +
+            sql.updateEach("UPDATE notifier_messages SET state = " + Message.WAITING + " WHERE id = ? AND state = " +
                 Message.SENDING,
                 sql.list(row -> row.getString(1), "SELECT id FROM notifier_messages WHERE channel = ? AND state = " +
                 Message.SENDING, channel.name()).stream().filter(id -> !own.contains(id)).map(List::of).toList());
@@ -253,8 +252,8 @@ final class Lane
         return messages.stream().collect(Collectors.groupingBy(Message::person, HashMap::new, Collectors.counting()));
     }
 
-    private List<Message> due(final Transaction sql, final long nowMs, final Collection<Message> sent, final int max,
-        final String lock) throws SQLException
+    private List<Message> due(final Sql sql, final long nowMs, final Collection<Message> sent, final int max,
+        final String lock)
     {
         final List<String> busy =
             countByPerson(sent).entrySet().stream().filter(each -> isBusy(each.getKey(), each.getValue()))
@@ -262,12 +261,12 @@ final class Lane
         // What looks like an outage may be one message's fault, so not always the same one tries.
         final String order = outagePauseMs > 0 ? "random()" : "due_ms, number";
         return sql.list(Message::read, "SELECT " + Message.COLUMNS + " FROM notifier_messages " +
-            "WHERE channel = ? AND state = " + Message.WAITING + " AND due_ms <= ? AND NOT person" + sql.isAmong() +
-            " ORDER BY " + order + " LIMIT ?" + lock, channel.name(), nowMs, sql.texts(busy), max);
+            "WHERE channel = ? AND state = " + Message.WAITING + " AND due_ms <= ? AND NOT person" +
+            Dialect.isAmong(sql) +
+            " ORDER BY " + order + " LIMIT ?" + lock, channel.name(), nowMs, Dialect.texts(sql, busy), max);
     }
 
-    private List<Attempt> claim(final Transaction sql, final long nowMs, final Collection<Message> sent)
-        throws SQLException
+    private List<Attempt> claim(final Sql sql, final long nowMs, final Collection<Message> sent)
     {
         final int room = room(nowMs, sent.size());
         final List<Message> all = new ArrayList<>(sent);
@@ -285,15 +284,14 @@ final class Lane
     /**
      * Adds to those that are under way. Returns whether it has claimed some, and passed over a person with too many.
      */
-    private boolean claimPage(final Transaction sql, final long nowMs, final List<Message> sent, final int room)
-        throws SQLException
+    private boolean claimPage(final Sql sql, final long nowMs, final List<Message> sent, final int room)
     {
         final Set<String> sentIds = sent.stream().map(Message::id).collect(Collectors.toSet());
         final Map<String, Long> ofPerson = countByPerson(sent);
         final Map<String, Long> digestsDueMs = new LinkedHashMap<>();
         final List<Message> claimed = new ArrayList<>();
         boolean hasPassedOver = false;
-        for (final Message next : due(sql, nowMs, sent, room, sql.skipLocked()))
+        for (final Message next : due(sql, nowMs, sent, room, Dialect.skipLocked(sql)))
         {
             if (sentIds.contains(next.id()) || isBusy(next.person(), ofPerson.getOrDefault(next.person(), 0L)))
             {
@@ -312,7 +310,7 @@ final class Lane
                 claimed.add(next.nextAttempt());
             }
         }
-        sql.updateAmong(
+        Dialect.updateAmong(sql,
             "UPDATE notifier_messages SET state = " + Message.SENDING + ", attempts = attempts + 1 WHERE id",
             claimed.stream().map(Message::id).toList());
         for (final Map.Entry<String, Long> digest : digestsDueMs.entrySet())
@@ -326,7 +324,7 @@ final class Lane
      * Counts a message against its person's pace, and returns until when it has to wait; 0 for not at all. A digest
      * uses up its time's messages, so a flood that goes on is one digest in each such time.
      */
-    private long pace(final Transaction sql, final Message message, final long nowMs) throws SQLException
+    private long pace(final Sql sql, final Message message, final long nowMs)
     {
         final long[] pace = sql.list(row -> new long[]{row.getLong(1), row.getLong(2)}, "SELECT until_ms, sent " +
             "FROM notifier_paces WHERE person = ? AND channel = ? AND until_ms > ?", message.person(), channel.name(),
@@ -356,7 +354,7 @@ final class Lane
     }
 
     // The number of attempts keeps a late answer from a row that another sender has gone on with.
-    private void record(final Transaction sql, final List<Ended> ended, final long nowMs) throws SQLException
+    private void record(final Sql sql, final List<Ended> ended, final long nowMs)
     {
         final List<String> deleted = new ArrayList<>();
         // Most attempts end alike, and so share a statement.
@@ -381,18 +379,17 @@ final class Lane
                     values -> new ArrayList<>()).add(message.id());
             }
         }
-        sql.updateAmong("DELETE FROM notifier_messages WHERE id", deleted);
+        Dialect.updateAmong(sql, "DELETE FROM notifier_messages WHERE id", deleted);
         for (final Map.Entry<List<?>, List<String>> alike : idsByValues.entrySet())
         {
-            sql.updateAmong("UPDATE notifier_messages SET state = ?, attempts = ?, due_ms = CASE WHEN 1 = ? " +
+            Dialect.updateAmong(sql, "UPDATE notifier_messages SET state = ?, attempts = ?, due_ms = CASE WHEN 1 = ? " +
                 "THEN due_ms ELSE ? END, error = ?, target = COALESCE(?, target), has_news = ? " +
                 "WHERE attempts = ? AND id", alike.getValue(), alike.getKey().toArray());
         }
     }
 
     /** Stores what receivers have asked for, lets e-mail take over from push, and returns the message's next state. */
-    private int settle(final Transaction sql, final Message message, final Carrier.Result result, final long nowMs)
-        throws SQLException
+    private int settle(final Sql sql, final Message message, final Carrier.Result result, final long nowMs)
     {
         if (!result.pauses().isEmpty())
         {

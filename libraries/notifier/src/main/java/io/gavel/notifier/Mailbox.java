@@ -1,9 +1,9 @@
 package io.gavel.notifier;
 
+import io.gavel.database.Sql;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +43,7 @@ record Mailbox(Store store, Queues queues, NotifierSettings settings) implements
         return completedFuture(store.transact(sql -> keep(sql, message, letter)));
     }
 
-    private Result keep(final Transaction sql, final Message message, final ObjectNode letter) throws SQLException
+    private Result keep(final Sql sql, final Message message, final ObjectNode letter)
     {
         sql.update("INSERT INTO notifier_mailbox VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING", message.id(),
             message.person(),
@@ -55,7 +55,7 @@ record Mailbox(Store store, Queues queues, NotifierSettings settings) implements
     }
 
     /** A person's letters as JSON objects, oldest first. */
-    static List<String> of(final Transaction sql, final String person) throws SQLException
+    static List<String> of(final Sql sql, final String person)
     {
         return sql.list(
             row -> row.getString(1), "SELECT letter FROM notifier_mailbox WHERE person = ? ORDER BY number", person);

@@ -1,6 +1,7 @@
 package io.gavel.notifier;
 
 import io.gavel.database.DatabaseException;
+import io.gavel.database.Sql;
 import io.gavel.format.SyncedFiles;
 import io.gavel.monitoring.Meters;
 import io.gavel.settings.GatewayConfigurationException;
@@ -167,7 +168,7 @@ public final class Notifier implements AutoCloseable
      * @return how many people have contacts or choices.
      * @throws GatewayConfigurationException where both have people.
      */
-    public long copyTo(final Transaction target)
+    public long copyTo(final Sql target)
     {
         return store.run(source -> Tables.copy(source, target));
     }

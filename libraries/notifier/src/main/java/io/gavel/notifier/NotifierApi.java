@@ -1,5 +1,6 @@
 package io.gavel.notifier;
 
+import io.gavel.database.Sql;
 import io.gavel.format.Resources;
 import io.gavel.http.ApiException;
 import tools.jackson.core.JacksonException;
@@ -9,7 +10,6 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.EnumSet;
@@ -72,7 +72,7 @@ public final class NotifierApi
 
     private interface Change
     {
-        Contacts apply(Transaction sql, String person, JsonNode body) throws SQLException;
+        Contacts apply(Sql sql, String person, JsonNode body);
     }
 
     NotifierApi(final NotifierSettings settings, final Outbox outbox, final Keys keys, final ContactChanges changes)

@@ -1,9 +1,9 @@
 package io.gavel.notifier;
 
+import io.gavel.database.Sql;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.util.RawValue;
 
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Where servers hand over what people are to be told. A message is stored in the transaction of its cause. Where the
  * cause is stored elsewhere, it is stored together with a <em>cursor</em>: how far that source has been read.
  *
- * <p>Every method blocks. Those without a {@link Transaction} throw an
+ * <p>Every method blocks. Those without a {@link Sql} throw an
  * {@link io.gavel.database.DatabaseException} while the database is away.
  */
 public final class Outbox
@@ -48,7 +48,9 @@ public final class Outbox
     /** Where a source's cursor is; empty where it has none. */
     public OptionalLong cursor(final String source)
     {
-        return store.run(sql -> sql.number("SELECT place FROM notifier_cursors WHERE source = ?", source));
+        return store.run(sql ->
+            sql.list(row -> row.getLong(1), "SELECT place FROM notifier_cursors WHERE source = ?", source))
+            .stream().mapToLong(Long::longValue).findFirst();
     }
 
     /** The cursors of all sources whose names begin so. */
@@ -69,13 +71,12 @@ public final class Outbox
     public Map<String, Long> cursorsOfAny(final List<String> prefixes)
     {
         return store.run(sql -> cursors(sql, (sql.isPostgres() ? "unnest(?) AS p (value)" : "json_each(?) AS p") +
-            " CROSS JOIN notifier_cursors WHERE %1$s >= p.value AND %1$s < p.value || ?", sql.texts(prefixes),
+            " CROSS JOIN notifier_cursors WHERE %1$s >= p.value AND %1$s < p.value || ?", Dialect.texts(sql, prefixes),
             LAST_LETTER));
     }
 
     // The format's argument is the source, in the order of its bytes.
-    private static NavigableMap<String, Long> cursors(final Transaction sql, final String from, final Object... values)
-        throws SQLException
+    private static NavigableMap<String, Long> cursors(final Sql sql, final String from, final Object... values)
     {
         final NavigableMap<String, Long> found = new TreeMap<>();
         sql.list(row -> found.put(row.getString(1), row.getLong(2)), "SELECT source, place FROM " +
@@ -87,7 +88,7 @@ public final class Outbox
     public long begin(final String source, final long position)
     {
         return store.run(sql -> sql.number("INSERT INTO notifier_cursors VALUES (?, ?) ON CONFLICT (source) " +
-            "DO UPDATE SET source = excluded.source RETURNING place", source, position)).orElseThrow();
+            "DO UPDATE SET source = excluded.source RETURNING place", source, position));
     }
 
     /** Deletes a source's cursor. */
@@ -125,7 +126,7 @@ public final class Outbox
     }
 
     /** Stores messages in their cause's transaction on the notifier's database. {@link #wake()} follows its commit. */
-    public void add(final Transaction sql, final List<Notice> notices, final List<AlertCall> calls) throws SQLException
+    public void add(final Sql sql, final List<Notice> notices, final List<AlertCall> calls)
     {
         final Map<String, Contacts> people = Contacts.of(sql, notices.stream().map(Notice::person));
         final List<Message> messages = new ArrayList<>();
@@ -175,22 +176,23 @@ public final class Outbox
 
     /** Gives some calls of a range of trigger ids that have changed since {@link #acknowledge}. */
     public List<AlertCall.Outcome> outcomes(
-        final Transaction sql, final long fromTriggerId, final long toTriggerId, final int max) throws SQLException
+        final Sql sql, final long fromTriggerId, final long toTriggerId, final int max)
     {
         return sql.list(
             row -> new AlertCall.Outcome(row.getString(1), row.getLong(2), Message.DELIVERED == row.getInt(3),
             Message.DEAD == row.getInt(3), row.getInt(4)), "SELECT id, trigger_id, state, attempts " +
             "FROM notifier_messages WHERE has_news = 1 AND trigger_id BETWEEN ? AND ? ORDER BY trigger_id LIMIT ?" +
-            sql.skipLocked(),
+            Dialect.skipLocked(sql),
             fromTriggerId, toTriggerId, max);
     }
 
     /** The alerts' store has these outcomes. One that has changed meanwhile comes again. */
-    public void acknowledge(final Transaction sql, final List<AlertCall.Outcome> outcomes) throws SQLException
+    public void acknowledge(final Sql sql, final List<AlertCall.Outcome> outcomes)
     {
-        sql.updateAmong("DELETE FROM notifier_messages WHERE id",
+        Dialect.updateAmong(sql, "DELETE FROM notifier_messages WHERE id",
             outcomes.stream().filter(AlertCall.Outcome::isDelivered).map(AlertCall.Outcome::messageId).toList());
-        sql.batch("UPDATE notifier_messages SET has_news = 0 WHERE id = ? AND attempts = ? AND state BETWEEN ? AND ?",
+        sql.updateEach(
+            "UPDATE notifier_messages SET has_news = 0 WHERE id = ? AND attempts = ? AND state BETWEEN ? AND ?",
             outcomes.stream().filter(each -> !each.isDelivered()).map(each -> List.of(each.messageId(), each.attempts(),
             each.isDead() ? Message.DEAD : Message.WAITING, each.isDead() ? Message.DEAD : Message.SENDING)).toList());
     }

@@ -1,8 +1,9 @@
 package io.gavel.notifier;
 
+import io.gavel.database.Sql;
+
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,7 +53,7 @@ final class Queues
     }
 
     /** A message whose id is there already is left out. */
-    void add(final Transaction sql, final List<Message> messages) throws SQLException
+    void add(final Sql sql, final List<Message> messages)
     {
         final Map<Line, Long> lengths = lengths(sql, messages);
         final Set<Line> crowded = new LinkedHashSet<>();
@@ -77,15 +78,15 @@ final class Queues
         }
     }
 
-    private static Map<Line, Long> lengths(final Transaction sql, final List<Message> messages) throws SQLException
+    private static Map<Line, Long> lengths(final Sql sql, final List<Message> messages)
     {
         final Map<Line, Long> lengths = new HashMap<>();
         final List<String> people = messages.stream().map(Message::person).distinct().toList();
         if (!people.isEmpty())
         {
             sql.list(row -> lengths.put(new Line(row.getString(1), Channel.valueOf(row.getString(2))), row.getLong(3)),
-                "SELECT person, channel, COUNT(*) FROM notifier_messages WHERE person" + sql.isAmong() +
-                " AND state <= " + Message.SENDING + " GROUP BY person, channel", sql.texts(people));
+                "SELECT person, channel, COUNT(*) FROM notifier_messages WHERE person" + Dialect.isAmong(sql) +
+                " AND state <= " + Message.SENDING + " GROUP BY person, channel", Dialect.texts(sql, people));
         }
         return lengths;
     }
@@ -99,18 +100,20 @@ final class Queues
         return row;
     }
 
-    private static void insert(final Transaction sql, final List<List<Object>> rows) throws SQLException
+    private static void insert(final Sql sql, final List<List<Object>> rows)
     {
-        sql.batch("INSERT INTO notifier_messages (" + Message.COLUMNS + ", state, due_ms, number, error, has_news) " +
-            "VALUES (" + Transaction.marks(rows.isEmpty() ? 0 : rows.get(0).size()) + ") ON CONFLICT DO NOTHING", rows);
+        sql.updateEach("INSERT INTO notifier_messages (" + Message.COLUMNS +
+            ", state, due_ms, number, error, has_news) " +
+            "VALUES (" + Dialect.marks(rows.isEmpty() ? 0 : rows.get(0).size()) + ") ON CONFLICT DO NOTHING", rows);
     }
 
     /** Makes one digest of what waits for a person and has never been tried. */
-    void fold(final Transaction sql, final String person, final Channel channel, final long dueMs) throws SQLException
+    void fold(final Sql sql, final String person, final Channel channel, final long dueMs)
     {
         final List<Message> parts = sql.list(row -> Map.entry(row.getLong("number"), Message.read(row)),
             "DELETE FROM notifier_messages WHERE id IN (SELECT id FROM notifier_messages WHERE person = ? " +
-            "AND channel = ? AND state = " + Message.WAITING + " AND attempts = 0 AND notices > 0" + sql.skipLocked() +
+            "AND channel = ? AND state = " + Message.WAITING + " AND attempts = 0 AND notices > 0" +
+            Dialect.skipLocked(sql) +
             ") RETURNING number, " + Message.COLUMNS, person, channel.name())
             .stream().sorted(Map.Entry.comparingByKey()).map(Map.Entry::getValue)
             .sorted(Comparator.comparingLong(Message::timeMs)
@@ -128,7 +131,7 @@ final class Queues
     }
 
     /** Why the newest of a person's messages has failed that is still tried; null for none. */
-    static String lastError(final Transaction sql, final String person, final Channel channel) throws SQLException
+    static String lastError(final Sql sql, final String person, final Channel channel)
     {
         return sql.list(row -> row.getString(1), "SELECT error FROM notifier_messages WHERE person = ? AND " +
             "channel = ? AND state <= " + Message.SENDING + " AND error <> '' ORDER BY number DESC LIMIT 1", person,
@@ -136,7 +139,7 @@ final class Queues
     }
 
     /** Counts each channel's messages, and deletes the oldest dead letters where there are too many. */
-    List<DeadLetters.Count> tend(final Transaction sql) throws SQLException
+    List<DeadLetters.Count> tend(final Sql sql)
     {
         Store.endStalledSessions(sql);
         final List<DeadLetters.Count> counts = DeadLetters.counts(sql, clock.millis());

@@ -20,6 +20,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
@@ -52,12 +53,6 @@ public final class Store implements AutoCloseable
     private final ThreadPoolExecutor requests;
     private final AtomicBoolean isUp = new AtomicBoolean(true);
 
-    /** Statements that give a result. */
-    public interface Work<T>
-    {
-        T run(Transaction sql) throws SQLException;
-    }
-
     private record Idle(Connection connection, long sinceNs)
     {
     }
@@ -77,13 +72,13 @@ public final class Store implements AutoCloseable
      *
      * @throws DatabaseException where the database fails. What was asked may then be done or not.
      */
-    public <T> T run(final Work<T> work)
+    public <T> T run(final Function<Sql, T> work)
     {
         Connection connection = null;
         try
         {
             connection = take();
-            final T result = work.run(new Transaction(connection, database.isShared()));
+            final T result = work.apply(Sql.on(connection));
             if (!isUp.getAndSet(true))
             {
                 LOGGER.log(Level.INFO, schema.name() + " in " + database + ": the database works again");
@@ -93,12 +88,11 @@ public final class Store implements AutoCloseable
         }
         catch (final SQLException e)
         {
-            if (isUp.getAndSet(false) && !requests.isShutdown())
-            {
-                LOGGER.log(Level.ERROR, schema.name() + " in " + database + ": " + Texts.line(e.toString(), 500));
-            }
-            closeIdle();
-            throw new DatabaseException("cannot use the " + schema.name() + " in " + database, e);
+            throw onFailure(e);
+        }
+        catch (final DatabaseException e)
+        {
+            throw onFailure(e.getCause());
         }
         catch (final ApiException e)
         {
@@ -112,8 +106,18 @@ public final class Store implements AutoCloseable
         }
     }
 
+    private DatabaseException onFailure(final SQLException cause)
+    {
+        if (isUp.getAndSet(false) && !requests.isShutdown())
+        {
+            LOGGER.log(Level.ERROR, schema.name() + " in " + database + ": " + Texts.line(cause.toString(), 500));
+        }
+        closeIdle();
+        return new DatabaseException("cannot use the " + schema.name() + " in " + database, cause);
+    }
+
     /** As {@link #run}, in one transaction. Each statement sees what others have committed before it. */
-    public <T> T transact(final Work<T> work)
+    public <T> T transact(final Function<Sql, T> work)
     {
         return transact("BEGIN", work);
     }
@@ -121,25 +125,25 @@ public final class Store implements AutoCloseable
     /**
      * The same for work that is done again if a crash of PostgreSQL loses it. Its commit does not wait for the disk.
      */
-    public <T> T transactUnsynced(final Work<T> work)
+    public <T> T transactUnsynced(final Function<Sql, T> work)
     {
         return transact("BEGIN; SET LOCAL synchronous_commit = off", work);
     }
 
-    private <T> T transact(final String begin, final Work<T> work)
+    private <T> T transact(final String begin, final Function<Sql, T> work)
     {
         return run(sql ->
         {
-            Sql.execute(sql.connection(), sql.isPostgres() ? begin : "BEGIN IMMEDIATE");
+            sql.execute(sql.isPostgres() ? begin : "BEGIN IMMEDIATE");
             try
             {
-                final T result = work.run(sql);
-                Sql.execute(sql.connection(), "COMMIT");
+                final T result = work.apply(sql);
+                sql.execute("COMMIT");
                 return result;
             }
             catch (final ApiException e)
             {
-                Sql.execute(sql.connection(), "ROLLBACK");
+                sql.execute("ROLLBACK");
                 throw e;
             }
         });
@@ -177,7 +181,7 @@ public final class Store implements AutoCloseable
     /**
      * Ends the sessions of processes that stand still halfway through a batch, which no timeout of the server covers.
      */
-    static void endStalledSessions(final Transaction sql) throws SQLException
+    static void endStalledSessions(final Sql sql)
     {
         if (sql.isPostgres())
         {

@@ -3,6 +3,7 @@ package io.gavel.notifier;
 import io.gavel.database.Database;
 import io.gavel.database.Migration;
 import io.gavel.database.Schema;
+import io.gavel.database.Sql;
 import io.gavel.settings.GatewayConfigurationException;
 
 import java.sql.ResultSet;
@@ -20,7 +21,7 @@ final class Tables
     /**
      * Returns the number of people. A target with people keeps its keys, as their webhooks and browsers rely on them.
      */
-    static long copy(final Transaction source, final Transaction target) throws SQLException
+    static long copy(final Sql source, final Sql target)
     {
         final String secret = "SELECT secret FROM notifier_keys";
         if (source.list(Tables::values, secret).equals(target.list(Tables::values, secret)))
@@ -29,8 +30,8 @@ final class Tables
             return 0;
         }
         final String count = "SELECT COUNT(*) FROM notifier_people";
-        final long people = source.number(count).orElseThrow();
-        if (0 == target.number(count).orElseThrow())
+        final long people = source.number(count);
+        if (0 == target.number(count))
         {
             target.update("DELETE FROM notifier_keys");
         }
@@ -42,8 +43,8 @@ final class Tables
         for (final String table : List.of("keys", "people", "cursors", "messages", "mailbox"))
         {
             final List<List<Object>> rows = source.list(Tables::values, "SELECT * FROM notifier_" + table);
-            target.batch("INSERT INTO notifier_" + table + " VALUES (" +
-                Transaction.marks(rows.isEmpty() ? 0 : rows.get(0).size()) +
+            target.updateEach("INSERT INTO notifier_" + table + " VALUES (" +
+                Dialect.marks(rows.isEmpty() ? 0 : rows.get(0).size()) +
                 ") ON CONFLICT DO NOTHING", rows);
         }
         return people;

@@ -48,7 +48,7 @@ class MailRepliesTest
             rig.awaitMessages(1, "error = '" + reply + "'");
 
             final long attempts = rig.notifier.outbox().store()
-                .run(sql -> sql.number("SELECT attempts FROM notifier_messages")).orElseThrow();
+                .run(sql -> sql.number("SELECT attempts FROM notifier_messages"));
             assertEquals(Carrier.Verdict.REFUSED == verdict ? 1 : 0, rig.count(Channel.EMAIL).dead());
             assertEquals(Carrier.Verdict.OUTAGE == verdict ? 0 : 1, attempts);
         }

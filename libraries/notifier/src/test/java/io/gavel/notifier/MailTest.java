@@ -254,7 +254,7 @@ class MailTest
     {
         ask("closing");
         await(() -> 1 == rig.notifier.outbox().store()
-            .run(sql -> sql.number("SELECT COUNT(*) FROM notifier_messages WHERE error LIKE '421%'")).orElseThrow());
+            .run(sql -> sql.number("SELECT COUNT(*) FROM notifier_messages WHERE error LIKE '421%'")));
         ask("ann");
 
         assertEquals(1, mails("ann", 1).size());
@@ -272,9 +272,8 @@ class MailTest
             {
                 ask("ann");
             }
-            await(() -> rig.notifier.outbox().store().run(sql -> sql.number(
-                "SELECT 1 FROM notifier_messages WHERE attempts = 0 AND error LIKE ?", wrong.split(" ")[1] + ":%"))
-                .isPresent());
+            await(() -> rig.notifier.outbox().store().run(sql -> sql.exists(
+                "SELECT 1 FROM notifier_messages WHERE attempts = 0 AND error LIKE ?", wrong.split(" ")[1] + ":%")));
             assertEquals(List.of(), lines);
         }
         rig.close();

@@ -112,7 +112,7 @@ final class NotifierRig implements AutoCloseable
     void awaitMessages(final int count, final String condition)
     {
         await(() -> count == notifier.outbox().store().run(sql -> sql.number("SELECT COUNT(*) FROM " +
-            "notifier_messages WHERE state <> " + Message.SENDING + " AND " + condition)).orElseThrow());
+            "notifier_messages WHERE state <> " + Message.SENDING + " AND " + condition)));
     }
 
     void advance(final Duration time)

@@ -107,7 +107,7 @@ class QueuesTest
             rig.advance(Duration.ofHours(8));
             rig.receiver = post -> completedFuture(503);
             rig.tell("ann", Topic.FILL, "Fill");
-            await(() -> store.run(sql -> sql.number("SELECT 1 FROM notifier_messages WHERE error <> ''").isPresent()));
+            await(() -> store.run(sql -> sql.exists("SELECT 1 FROM notifier_messages WHERE error <> ''")));
             store.run(sql -> sql.update("UPDATE notifier_senders SET sender = 'killed'"));
 
             rig.receiver = post -> completedFuture(200);

@@ -214,7 +214,7 @@ class ReceiversTest
         rig.awaitMessages(Lane.OF_PERSON_MAX, FAILED);
 
         assertTrue(rig.notifier.outbox().store().run(sql -> sql.number(
-            "SELECT MAX(due_ms) - MIN(due_ms) FROM notifier_messages WHERE " + FAILED)).orElseThrow() > 60_000);
+            "SELECT MAX(due_ms) - MIN(due_ms) FROM notifier_messages WHERE " + FAILED)) > 60_000);
         rig.awaitMessages(Lane.OF_PERSON_MAX - 1, "attempts = 0");
     }
 

@@ -14,4 +14,10 @@ public final class DatabaseException extends RuntimeException
         super(message + ": " +
             (null == cause.getNextException() ? cause : cause.getNextException()).getMessage(), cause);
     }
+
+    @Override
+    public SQLException getCause()
+    {
+        return (SQLException)super.getCause();
+    }
 }

@@ -49,6 +49,8 @@ public class SqliteDatabase implements Database
         config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
         config.setBusyTimeout(BUSY_TIMEOUT_MS);
         config.setCacheSize(-CACHE_KIB);
+        // The driver would ask for the new key after each insert.
+        config.setGetGeneratedKeys(false);
         // The log grows while a backup or a report reads, and SQLite would keep its file at that size.
         config.setJournalSizeLimit(IDLE_LOG_BYTES_MAX);
         final Connection connection = open(config);

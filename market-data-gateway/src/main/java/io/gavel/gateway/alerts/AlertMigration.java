@@ -10,7 +10,6 @@ import io.gavel.http.ShardIds;
 import io.gavel.notifier.Notifier;
 import io.gavel.notifier.NotifierSettings;
 import io.gavel.notifier.Store;
-import io.gavel.notifier.Transaction;
 import io.gavel.settings.GatewayConfigurationException;
 import org.agrona.collections.LongArrayList;
 
@@ -18,7 +17,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +89,7 @@ public final class AlertMigration
             final OptionalLong relayedId = source.outbox().cursor(TriggerRelay.source(directory));
             final Result result = store.transact(sql ->
             {
-                Sql.execute(sql.connection(), "SET LOCAL idle_in_transaction_session_timeout = 0");
+                sql.execute("SET LOCAL idle_in_transaction_session_timeout = 0");
                 migration.begin(sql);
                 final long people = old.database().equals(url) ? 0 : source.copyTo(sql);
                 migration.copy(sql);
@@ -142,7 +140,7 @@ public final class AlertMigration
         return noted;
     }
 
-    private void begin(final Transaction sql) throws SQLException
+    private void begin(final Sql sql)
     {
         tables.begin(sql);
         final AlertTables.Head head = tables.lock(sql);
@@ -159,7 +157,7 @@ public final class AlertMigration
         }
     }
 
-    private void copy(final Transaction sql) throws SQLException
+    private void copy(final Sql sql)
     {
         final Alerts.Place looked = new Alerts.Place(files.timeNs(), files.eventSeq());
         final List<AlertTables.Armed> page = new ArrayList<>();
@@ -169,7 +167,7 @@ public final class AlertMigration
             page.add(new AlertTables.Armed(alert, Alerts.Place.NONE));
             if (AT_ONCE == page.size())
             {
-                Sql.run("cannot store the alerts", () -> AlertTables.insert(sql, page));
+                AlertTables.insert(sql, page);
                 page.clear();
             }
         });

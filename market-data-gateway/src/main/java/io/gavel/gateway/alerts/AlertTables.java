@@ -1,12 +1,13 @@
 package io.gavel.gateway.alerts;
 
+import io.gavel.database.DatabaseException;
 import io.gavel.database.Migration;
 import io.gavel.database.PostgresDatabase;
 import io.gavel.database.Schema;
+import io.gavel.database.Sql;
 import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.http.ShardIds;
 import io.gavel.notifier.AlertCall;
-import io.gavel.notifier.Transaction;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -97,13 +98,13 @@ record AlertTables(int shardId)
     }
 
     /** Makes the shard's row; false where it is there. */
-    boolean begin(final Transaction sql) throws SQLException
+    boolean begin(final Sql sql)
     {
         return 1 == sql.update("INSERT INTO alert_shards VALUES (?, ?, ?, ?, 0) ON CONFLICT DO NOTHING", shardId,
             baseId(), baseId(), baseId());
     }
 
-    Optional<Head> head(final Transaction sql) throws SQLException
+    Optional<Head> head(final Sql sql)
     {
         return head(sql, "");
     }
@@ -112,7 +113,7 @@ record AlertTables(int shardId)
      * Waits for the turn to change alerts, which lasts until the transaction ends. Where the database may have lost
      * commits since the last turn, ids jump ahead, as clients may know the lost ones.
      */
-    Head lock(final Transaction sql) throws SQLException
+    Head lock(final Sql sql)
     {
         final Optional<Head> head = head(sql, " AND server = " + SERVER + " FOR UPDATE");
         if (head.isPresent())
@@ -124,10 +125,11 @@ record AlertTables(int shardId)
                 server_since = now() WHERE shard = ? AND server IS DISTINCT FROM %2$s
             """.formatted(IDS_SKIPPED, SERVER), shardId);
         return head(sql, " FOR UPDATE")
-            .orElseThrow(() -> new SQLException("shard " + shardId + " has no row in alert_shards"));
+            .orElseThrow(() -> new DatabaseException("cannot change the alerts",
+            new SQLException("shard " + shardId + " has no row in alert_shards")));
     }
 
-    private Optional<Head> head(final Transaction sql, final String lock) throws SQLException
+    private Optional<Head> head(final Sql sql, final String lock)
     {
         return sql.list(row -> new Head(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4)),
             "SELECT alert_id, trigger_id, change, alerts FROM alert_shards WHERE shard = ?" + lock, shardId).stream()
@@ -135,7 +137,7 @@ record AlertTables(int shardId)
     }
 
     /** Ends a turn: logs the alerts that were changed, and stores the other numbers as they are now. */
-    Stamp finish(final Transaction sql, final Head now, final Collection<Long> changedIds) throws SQLException
+    Stamp finish(final Sql sql, final Head now, final Collection<Long> changedIds)
     {
         final Stamp last = new Stamp(now.change() + changedIds.size(), ThreadLocalRandom.current().nextLong());
         sql.update("WITH logged AS (INSERT INTO alert_changes SELECT ? + place, id, ? " +
@@ -147,9 +149,9 @@ record AlertTables(int shardId)
     }
 
     /** That of a change; its value is 0 where there is none such. */
-    static Stamp stamp(final Transaction sql, final long number) throws SQLException
+    static Stamp stamp(final Sql sql, final long number)
     {
-        return new Stamp(number, sql.number("SELECT stamp FROM alert_changes WHERE number = ?", number).orElse(0));
+        return new Stamp(number, sql.number("SELECT stamp FROM alert_changes WHERE number = ?", number));
     }
 
     private static long[] array(final Collection<Long> numbers)
@@ -158,13 +160,12 @@ record AlertTables(int shardId)
     }
 
     /** In a transaction: stores an alert under the next id. */
-    Alert add(final Transaction sql, final Alert wanted, final Alerts.Place after, final int alertsMax)
-        throws SQLException
+    Alert add(final Sql sql, final Alert wanted, final Alerts.Place after, final int alertsMax)
     {
         // Before the turn, which others wait for. So requests at the same moment may pass the limit by a few.
         if (sql.number(
-            "SELECT COUNT(*) FROM alerts WHERE owner = ? AND id BETWEEN ? AND ?", wanted.user(), baseId(), lastId())
-            .orElseThrow() >= AlertDesk.ALERTS_OF_USER_MAX)
+            "SELECT COUNT(*) FROM alerts WHERE owner = ? AND id BETWEEN ? AND ?", wanted.user(), baseId(), lastId()) >=
+            AlertDesk.ALERTS_OF_USER_MAX)
         {
             throw Refusals.userHasTooMany();
         }
@@ -180,9 +181,9 @@ record AlertTables(int shardId)
     }
 
     // The ids of other venues' markets differ from gateway to gateway, so their symbols alone name them.
-    static void insert(final Transaction sql, final List<Armed> alerts) throws SQLException
+    static void insert(final Sql sql, final List<Armed> alerts)
     {
-        sql.batch("INSERT INTO alerts (" + ALERT + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+        sql.updateEach("INSERT INTO alerts (" + ALERT + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
             alerts.stream().map(armed ->
         {
             final Alert alert = armed.alert();
@@ -207,7 +208,7 @@ record AlertTables(int shardId)
     }
 
     /** In a transaction: deletes a user's alert, and returns it; null where he has none such. */
-    Alert remove(final Transaction sql, final String user, final long id) throws SQLException
+    Alert remove(final Sql sql, final String user, final long id)
     {
         final Head head = lock(sql);
         final List<Armed> gone = sql.list(AlertTables::armed,
@@ -217,13 +218,13 @@ record AlertTables(int shardId)
         return gone.isEmpty() ? null : gone.get(0).alert();
     }
 
-    private void finishRemoving(final Transaction sql, final Head head, final List<Long> goneIds) throws SQLException
+    private void finishRemoving(final Sql sql, final Head head, final List<Long> goneIds)
     {
         finish(sql, new Head(head.alertId(), head.triggerId(), head.change(), head.alerts() - goneIds.size()), goneIds);
     }
 
     /** In a transaction: deletes some alerts that no trade can meet any more, of our venue or of the others. */
-    void expire(final Transaction sql, final long untilNs, final boolean areOutside) throws SQLException
+    void expire(final Sql sql, final long untilNs, final boolean areOutside)
     {
         final List<Long> ids =
             sql.list(row -> row.getLong(1), "SELECT id FROM alerts WHERE expires_ns < " + Alert.NEVER +
@@ -237,14 +238,13 @@ record AlertTables(int shardId)
     }
 
     /** In a turn: returns the webhooks of those that were there, by id. */
-    static Map<Long, String> delete(final Transaction sql, final Collection<Long> ids) throws SQLException
+    static Map<Long, String> delete(final Sql sql, final Collection<Long> ids)
     {
         return ids.isEmpty() ? Map.of() : webhooks(sql, "DELETE FROM alerts WHERE id = ANY (?)", (Object)array(ids));
     }
 
     /** In a turn: pauses alerts until other times. Returns the webhooks of those that were as the caller knew them. */
-    static Map<Long, String> pause(final Transaction sql, final List<Alert> known, final List<Long> untilNs)
-        throws SQLException
+    static Map<Long, String> pause(final Sql sql, final List<Alert> known, final List<Long> untilNs)
     {
         return known.isEmpty() ? Map.of() : webhooks(sql,
             "UPDATE alerts SET paused_until_ns = until_ns " +
@@ -254,15 +254,13 @@ record AlertTables(int shardId)
             array(untilNs));
     }
 
-    private static Map<Long, String> webhooks(final Transaction sql, final String change, final Object... values)
-        throws SQLException
+    private static Map<Long, String> webhooks(final Sql sql, final String change, final Object... values)
     {
         return sql.list(row -> Map.entry(row.getLong(1), row.getString(2)), change + " RETURNING id, webhook", values)
             .stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    List<Alert> alertsOf(final Transaction sql, final String user, final long afterId, final int max)
-        throws SQLException
+    List<Alert> alertsOf(final Sql sql, final String user, final long afterId, final int max)
     {
         return sql.list(row -> armed(row).alert(),
             "SELECT " + ALERT + " FROM alerts WHERE owner = ? AND id > ? AND id <= ? ORDER BY id LIMIT ?",
@@ -270,13 +268,13 @@ record AlertTables(int shardId)
     }
 
     /** Everybody's alerts behind an id. */
-    List<Armed> page(final Transaction sql, final long afterId, final int max) throws SQLException
+    List<Armed> page(final Sql sql, final long afterId, final int max)
     {
         return sql.list(AlertTables::armed,
             "SELECT " + ALERT + " FROM alerts WHERE id > ? AND id <= ? ORDER BY id LIMIT ?", afterId, lastId(), max);
     }
 
-    List<Change> changes(final Transaction sql, final long afterNumber, final int max) throws SQLException
+    List<Change> changes(final Sql sql, final long afterNumber, final int max)
     {
         return sql.list(row -> new Change(new Stamp(row.getLong("number"), row.getLong("stamp")),
             row.getLong("alert_id"), null == row.getObject(1) ? null : armed(row)),
@@ -286,9 +284,9 @@ record AlertTables(int shardId)
             afterNumber, lastId(), max);
     }
 
-    static void insertTriggers(final Transaction sql, final List<Trigger> triggers) throws SQLException
+    static void insertTriggers(final Sql sql, final List<Trigger> triggers)
     {
-        sql.batch("INSERT INTO alert_triggers (" + TRIGGER + ", is_end) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
+        sql.updateEach("INSERT INTO alert_triggers (" + TRIGGER + ", is_end) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
             triggers.stream().map(each ->
             List.of(each.id(), each.alertId(), each.user(), each.timeNs(), each.state().name(), each.attempts(),
             each.webhook(),
@@ -296,7 +294,7 @@ record AlertTables(int shardId)
     }
 
     /** Notes how triggers' webhooks have answered. */
-    static void noteOutcomes(final Transaction sql, final List<AlertCall.Outcome> outcomes) throws SQLException
+    static void noteOutcomes(final Sql sql, final List<AlertCall.Outcome> outcomes)
     {
         final Map<List<?>, List<Long>> idsByValues = outcomes.stream().collect(Collectors.groupingBy(
             each -> List.of(TriggerNotices.state(each).name(), each.attempts()),
@@ -309,8 +307,8 @@ record AlertTables(int shardId)
     }
 
     /** The triggers behind an id that fit a condition in SQL, oldest first. */
-    List<Trigger> triggers(final Transaction sql, final long afterId, final int max, final String condition,
-        final Object... values) throws SQLException
+    List<Trigger> triggers(final Sql sql, final long afterId, final int max, final String condition,
+        final Object... values)
     {
         return sql.list(row -> new Trigger(row.getLong(1), row.getLong(2), row.getString(3), row.getLong(4),
             Trigger.State.valueOf(row.getString(5)), row.getInt(6), row.getString(7), row.getString(8)),
@@ -320,15 +318,15 @@ record AlertTables(int shardId)
     }
 
     /** It waits for a turn that is under way, whose triggers have their times already. */
-    List<Trigger> triggersOf(final Transaction sql, final String user, final long afterId, final int max,
-        final String condition) throws SQLException
+    List<Trigger> triggersOf(final Sql sql, final String user, final long afterId, final int max,
+        final String condition)
     {
         head(sql, " FOR SHARE");
         return triggers(sql, afterId, max, "owner = ? AND " + condition, user);
     }
 
     /** Deletes old changes, and old triggers unless their webhooks are pending. */
-    void trim(final Transaction sql) throws SQLException
+    void trim(final Sql sql)
     {
         final Head head = head(sql).orElseThrow();
         sql.update("DELETE FROM alert_changes WHERE number IN (SELECT number FROM alert_changes " +
@@ -338,8 +336,7 @@ record AlertTables(int shardId)
         final long newestOldId = sql.number("""
             SELECT COALESCE((SELECT id - 1 FROM alert_triggers WHERE id = ?),
                 (SELECT id FROM alert_triggers WHERE id BETWEEN ? AND ? ORDER BY id DESC OFFSET ? LIMIT 1), 0)
-            """, head.triggerId() - AlertStore.TRIGGERS_MAX + 1, baseId(), lastId(), AlertStore.TRIGGERS_MAX)
-            .orElseThrow();
+            """, head.triggerId() - AlertStore.TRIGGERS_MAX + 1, baseId(), lastId(), AlertStore.TRIGGERS_MAX);
         sql.update("DELETE FROM alert_triggers WHERE id IN (SELECT id FROM alert_triggers WHERE id BETWEEN ? AND ? " +
             "AND state <> 'PENDING' ORDER BY id LIMIT 50000 FOR UPDATE SKIP LOCKED)", baseId(), newestOldId);
     }

@@ -1,8 +1,7 @@
 package io.gavel.gateway.alerts;
 
-import io.gavel.notifier.Transaction;
+import io.gavel.database.Sql;
 
-import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -40,7 +39,7 @@ final class Leases
     }
 
     /** How many gateways hold each key: a part, or that of the members. */
-    Map<Integer, Integer> holders(final Transaction sql) throws SQLException
+    Map<Integer, Integer> holders(final Sql sql)
     {
         return sql.list(row -> Map.entry(row.getInt(1) - firstKey, row.getInt(2)), "SELECT CAST(objid AS integer), " +
             "COUNT(*) FROM pg_locks WHERE locktype = 'advisory' AND granted " +
@@ -56,7 +55,7 @@ final class Leases
      * @param hasVenue   whether it has our venue's trades.
      * @param hasOutside the same for other venues.
      */
-    void tend(final Transaction sql, final boolean hasVenue, final boolean hasOutside) throws SQLException
+    void tend(final Sql sql, final boolean hasVenue, final boolean hasOutside)
     {
         if (isMember != hasVenue)
         {
@@ -82,7 +81,7 @@ final class Leases
         }
     }
 
-    private boolean call(final Transaction sql, final String function, final int part) throws SQLException
+    private boolean call(final Sql sql, final String function, final int part)
     {
         return sql.list(row -> row.getBoolean(1), "SELECT " + function + "(" + CLASS + ", ?)", firstKey + part).get(0);
     }

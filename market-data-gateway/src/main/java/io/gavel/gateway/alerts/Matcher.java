@@ -7,7 +7,6 @@ import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.notifier.Outbox;
 import io.gavel.notifier.Store;
-import io.gavel.notifier.Transaction;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
@@ -159,11 +158,14 @@ final class Matcher implements Agent
         }
         catch (final SQLException | RuntimeException e)
         {
-            if (!(e instanceof DatabaseException) && !toldFailure.equals(e.toString()))
+            final boolean isOfDatabase = e instanceof SQLException || e instanceof DatabaseException;
+            // The store, through which the alerts are loaded, logs its own failures.
+            final boolean isLogged = null == matching && e instanceof DatabaseException;
+            if (!isLogged && !toldFailure.equals(e.toString()))
             {
                 toldFailure = e.toString();
                 LOGGER.log(Level.ERROR, "alerts in " + database + ": " + e + "; their triggers come late",
-                    e instanceof SQLException ? null : e);
+                    isOfDatabase ? null : e);
             }
             disconnect();
         }
@@ -247,7 +249,7 @@ final class Matcher implements Agent
         return 1;
     }
 
-    private void readPlaces(final Transaction sql, final IntPredicate isWanted) throws SQLException
+    private void readPlaces(final Sql sql, final IntPredicate isWanted)
     {
         final List<Alerts.Place> places = new Places(tables.shardId()).read(sql);
         IntStream.range(0, places.size()).filter(isWanted).forEach(part -> backlog.onDone(part, places.get(part)));
@@ -264,7 +266,7 @@ final class Matcher implements Agent
             return 0;
         }
 
-        final Transaction sql = new Transaction(null == connection ? connect() : connection, true);
+        final Sql sql = Sql.on(null == connection ? connect() : connection);
         if (isTime)
         {
             tendNs = nowNs + TEND_NS;
@@ -275,9 +277,9 @@ final class Matcher implements Agent
             roundNs = nowNs + (matching.round(sql, leases, isTime) ? 0 : ROUND_NS);
             toldFailure = "";
         }
-        catch (final SQLException e)
+        catch (final DatabaseException e)
         {
-            if (!LOCK_NOT_AVAILABLE.equals(e.getSQLState()))
+            if (!LOCK_NOT_AVAILABLE.equals(e.getCause().getSQLState()))
             {
                 throw e;
             }
@@ -293,13 +295,13 @@ final class Matcher implements Agent
         connection = database.connectWithLease();
         connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
         Sql.execute(connection, "SET lock_timeout = '1s'; " + Store.PLANNER_SETTINGS);
-        matching.check(new Transaction(connection, true));
+        matching.check(Sql.on(connection));
         connection.commit();
         leases = new Leases(tables.shardId());
         return connection;
     }
 
-    private void tend(final Transaction sql) throws SQLException
+    private void tend(final Sql sql) throws SQLException
     {
         database.endExpiredLeases(connection);
         final BitSet before = new BitSet();

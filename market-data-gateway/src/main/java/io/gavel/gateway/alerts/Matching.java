@@ -1,8 +1,8 @@
 package io.gavel.gateway.alerts;
 
+import io.gavel.database.Sql;
 import io.gavel.gateway.alerts.AlertCopy.Hit;
 import io.gavel.notifier.Outbox;
-import io.gavel.notifier.Transaction;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -75,7 +75,7 @@ final class Matching
      * For a new connection: a database that has lost commits, as a promoted replica may, has other alerts than the
      * copy.
      */
-    void check(final Transaction sql) throws SQLException
+    void check(final Sql sql)
     {
         if (tables.head(sql).isEmpty() || !read.equals(AlertTables.stamp(sql, read.number())) ||
             written.number() > read.number() && !written.equals(AlertTables.stamp(sql, written.number())))
@@ -111,7 +111,7 @@ final class Matching
      * @param storesPlaces whether to store the places also where nothing has triggered.
      * @return whether there is more to do at once.
      */
-    boolean round(final Transaction sql, final Leases leases, final boolean storesPlaces) throws SQLException
+    boolean round(final Sql sql, final Leases leases, final boolean storesPlaces) throws SQLException
     {
         if (!followChanges(sql))
         {
@@ -185,7 +185,7 @@ final class Matching
     }
 
     /** Returns false where there are more. */
-    private boolean followChanges(final Transaction sql) throws SQLException
+    private boolean followChanges(final Sql sql)
     {
         final List<AlertTables.Change> changes = tables.changes(sql, read.number(), CHANGES_AT_ONCE);
         for (final AlertTables.Change change : changes)
@@ -268,7 +268,7 @@ final class Matching
     }
 
     /** The database decides: an alert that its user has just deleted does not trigger. Null for no change. */
-    private Turn store(final Transaction sql, final List<Hit> hits) throws SQLException
+    private Turn store(final Sql sql, final List<Hit> hits)
     {
         final Map<Long, Alert> before = new LinkedHashMap<>();
         final Map<Long, Alert> after = new HashMap<>();

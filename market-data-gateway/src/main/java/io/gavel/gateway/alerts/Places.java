@@ -1,9 +1,9 @@
 package io.gavel.gateway.alerts;
 
+import io.gavel.database.Sql;
 import io.gavel.gateway.book.Market;
 import io.gavel.gateway.book.Markets;
 import io.gavel.gateway.feed.Checkpoint;
-import io.gavel.notifier.Transaction;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -79,7 +79,7 @@ record Places(int shardId)
     }
 
     /** By part. */
-    List<Alerts.Place> read(final Transaction sql) throws SQLException
+    List<Alerts.Place> read(final Sql sql)
     {
         final Alerts.Place[] places = new Alerts.Place[OUTSIDE + 1];
         Arrays.fill(places, Alerts.Place.NONE);
@@ -88,9 +88,9 @@ record Places(int shardId)
         return List.of(places);
     }
 
-    void write(final Transaction sql, final Map<Integer, Alerts.Place> places) throws SQLException
+    void write(final Sql sql, final Map<Integer, Alerts.Place> places)
     {
-        sql.batch("INSERT INTO alert_places VALUES (?, ?, ?, ?) ON CONFLICT (shard, part) DO UPDATE " +
+        sql.updateEach("INSERT INTO alert_places VALUES (?, ?, ?, ?) ON CONFLICT (shard, part) DO UPDATE " +
             "SET time_ns = excluded.time_ns, event_seq = excluded.event_seq", places.entrySet().stream().map(each ->
             List.of(shardId, each.getKey(), each.getValue().timeNs(), each.getValue().eventSeq())).toList());
     }
@@ -102,7 +102,7 @@ record Places(int shardId)
     }
 
     /** Empty before the first mark. */
-    Optional<Start> start(final Transaction sql) throws SQLException
+    Optional<Start> start(final Sql sql)
     {
         final Mark exact = markBefore(sql, reachedNs(read(sql)));
         return null == exact ? Optional.empty() :
@@ -110,7 +110,7 @@ record Places(int shardId)
     }
 
     /** The newest before a time, or else the oldest; null where there is none. */
-    private Mark markBefore(final Transaction sql, final long timeNs) throws SQLException
+    private Mark markBefore(final Sql sql, final long timeNs)
     {
         return sql.list(Places::mark, "SELECT " + COLUMNS + " FROM alert_marks WHERE shard = ? AND minute >= " +
             "COALESCE((SELECT MAX(minute) FROM alert_marks WHERE shard = ? AND abs(time_ns) < ?), 0) " +
@@ -132,7 +132,7 @@ record Places(int shardId)
     }
 
     /** Stores a mark unless its minute has one, and deletes those that nobody begins with. */
-    Start mark(final Transaction sql, final Mark mark) throws SQLException
+    Start mark(final Sql sql, final Mark mark)
     {
         final Checkpoint at = mark.checkpoint();
         final long[] values = mark.lastTrades().entrySet().stream()

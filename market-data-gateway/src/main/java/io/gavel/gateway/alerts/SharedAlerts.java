@@ -2,6 +2,7 @@ package io.gavel.gateway.alerts;
 
 import io.gavel.database.DatabaseException;
 import io.gavel.database.Schema;
+import io.gavel.database.Sql;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.book.Market;
 import io.gavel.gateway.book.OutsideMarkets;
@@ -17,7 +18,6 @@ import io.gavel.notifier.AlertCall;
 import io.gavel.notifier.Notifier;
 import io.gavel.notifier.Outbox;
 import io.gavel.notifier.Store;
-import io.gavel.notifier.Transaction;
 import io.gavel.process.AgentThread;
 import io.gavel.process.Threads;
 import io.gavel.threads.VitalThreads;
@@ -27,7 +27,6 @@ import org.agrona.CloseHelper;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +76,7 @@ public final class SharedAlerts implements Alerts, TradeListener
 
     private interface Request<T>
     {
-        T run(AlertTables tables, Transaction sql) throws SQLException;
+        T run(AlertTables tables, Sql sql);
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.gavel.reporter.ledger;
 
 import io.gavel.database.Migration;
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 import io.gavel.events.TypedEvents;
 import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.CancelOrdersDecoder;
@@ -36,7 +36,7 @@ final class BlockOwners
     private static final int EVERYBODY = -1;
     private static final int MASS_CANCELS = -2;
 
-    private final Statements sql;
+    private final Sql sql;
     private final IntHashSet ownerIds = new IntHashSet();
     private final TypedEvents events = new TypedEvents()
         .on(new ExecutionReportDecoder(), report -> ownerIds.add(report.participantId()))
@@ -48,7 +48,7 @@ final class BlockOwners
         .on(new CommandReportDecoder(), report ->
             onAnswer(MassCancelRequestDecoder.TEMPLATE_ID == report.commandTemplateId(), report.rejectReasonRaw()));
 
-    BlockOwners(final Statements sql)
+    BlockOwners(final Sql sql)
     {
         this.sql = sql;
     }

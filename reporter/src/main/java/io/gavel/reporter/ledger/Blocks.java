@@ -1,6 +1,6 @@
 package io.gavel.reporter.ledger;
 
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 import io.gavel.events.TypedEvents;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -32,7 +32,7 @@ final class Blocks
     private static final int BLOCK_BYTES = 256 * 1024;
     private static final int DELETED_MAX = 200;
 
-    private final Statements sql;
+    private final Sql sql;
     private final BlockOwners owners;
     private final ExpandableArrayBuffer events = new ExpandableArrayBuffer(2 * BLOCK_BYTES);
     private final byte[] compressed = new byte[4 * BLOCK_BYTES];
@@ -66,7 +66,7 @@ final class Blocks
         }
     }
 
-    Blocks(final Statements sql)
+    Blocks(final Sql sql)
     {
         this.sql = sql;
         owners = new BlockOwners(sql);
@@ -74,13 +74,13 @@ final class Blocks
         storedBytes = sql.number("SELECT block_bytes FROM report_state");
     }
 
-    static long nextId(final Statements sql)
+    static long nextId(final Sql sql)
     {
         return sql.number("SELECT next_block_id FROM report_state");
     }
 
     /** Gives a block's events to a listener; false where the block is deleted. */
-    static boolean read(final Statements sql, final long id, final TypedEvents listener)
+    static boolean read(final Sql sql, final long id, final TypedEvents listener)
     {
         final Optional<Content> found = sql.first(
             row -> new Content(inflate(id, row.getBytes(1), Math.abs(row.getInt(2))), row.getInt(2) < 0),

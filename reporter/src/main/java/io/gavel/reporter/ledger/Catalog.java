@@ -1,6 +1,6 @@
 package io.gavel.reporter.ledger;
 
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 import io.gavel.events.TypedEvents;
 import io.gavel.schema.AssetAddedDecoder;
 import io.gavel.schema.AssetRenamedDecoder;
@@ -143,7 +143,7 @@ public final class Catalog
     }
 
     /** Reads what the days before one have told. */
-    Catalog(final Statements sql, final int endDayId)
+    Catalog(final Sql sql, final int endDayId)
     {
         participants = List.of(new Participants(sql, endDayId));
         final TypedEvents feeAccounts = new TypedEvents().on(new FeeAccountSetDecoder(), set -> {});

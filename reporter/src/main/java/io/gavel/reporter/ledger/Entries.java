@@ -1,7 +1,7 @@
 package io.gavel.reporter.ledger;
 
 import io.gavel.database.Migration;
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 import io.gavel.schema.Liquidity;
 
 import java.sql.ResultSet;
@@ -52,12 +52,12 @@ final class Entries
     private static final int RENUMBERED = -1;
     private static final int PAGE_ENTRIES = 1_000;
 
-    private final Statements sql;
+    private final Sql sql;
     private final Runnable betweenPages;
     // The first segment that is not in report_segments; -1 until it is read.
     private long endSegment = -1;
 
-    Entries(final Statements sql, final Runnable betweenPages)
+    Entries(final Sql sql, final Runnable betweenPages)
     {
         this.sql = sql;
         this.betweenPages = betweenPages;

@@ -1,6 +1,6 @@
 package io.gavel.reporter.ledger;
 
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -13,9 +13,9 @@ final class FundsTotals
         "FROM report_funds %s GROUP BY account_id, asset_id, shard_id, is_sent";
     private static final long LOW = 0xFFFF_FFFFL;
 
-    private final Statements sql;
+    private final Sql sql;
 
-    FundsTotals(final Statements sql)
+    FundsTotals(final Sql sql)
     {
         this.sql = sql;
     }

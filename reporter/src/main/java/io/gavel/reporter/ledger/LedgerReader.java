@@ -5,7 +5,6 @@ import io.gavel.client.PaymentPage;
 import io.gavel.database.Database;
 import io.gavel.database.DatabaseException;
 import io.gavel.database.Sql;
-import io.gavel.database.Statements;
 import io.gavel.events.TypedEvents;
 import io.gavel.gateway.feed.Checkpoint;
 import org.agrona.CloseHelper;
@@ -41,7 +40,7 @@ public final class LedgerReader implements LedgerView
     private static final int TRANSACTION_PAGES = 64;
 
     private final Connection connection;
-    private final Statements sql;
+    private final Sql sql;
     private final Entries entries;
     private final Map<Long, Integer> owners = new HashMap<>();
     private boolean readsOnlyThePast;
@@ -58,7 +57,7 @@ public final class LedgerReader implements LedgerView
     LedgerReader(final Connection connection)
     {
         this.connection = connection;
-        sql = new Statements(connection);
+        sql = Sql.caching(connection);
         entries = new Entries(sql, this::betweenPages);
     }
 

@@ -1,7 +1,6 @@
 package io.gavel.reporter.ledger;
 
 import io.gavel.database.Sql;
-import io.gavel.database.Statements;
 import io.gavel.events.TypedEvents;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventSearch;
@@ -56,7 +55,7 @@ final class LedgerWriter implements ProjectionWriter
 
     private final Connection connection;
     private final Ledger.Surroundings surroundings;
-    private final Statements sql;
+    private final Sql sql;
     private final Entries entries;
     private final Blocks blocks;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -89,7 +88,7 @@ final class LedgerWriter implements ProjectionWriter
     {
         this.connection = connection;
         this.surroundings = surroundings;
-        sql = new Statements(connection);
+        sql = Sql.caching(connection);
         entries = new Entries(sql, () -> {});
         blocks = new Blocks(sql);
         catalog = new Catalog(sql, Integer.MAX_VALUE);

@@ -1,6 +1,6 @@
 package io.gavel.reporter.ledger;
 
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 import io.gavel.events.TypedEvents;
 import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.EpochBeganDecoder;
@@ -16,10 +16,10 @@ final class MissedLeis
 {
     private static final int NOBODY = -1;
 
-    private final Statements sql;
+    private final Sql sql;
     private int oldestVersion = SchemaVersion.ORDER_PARTIES;
 
-    MissedLeis(final Statements sql)
+    MissedLeis(final Sql sql)
     {
         this.sql = sql;
     }

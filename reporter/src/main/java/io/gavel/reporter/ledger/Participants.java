@@ -2,7 +2,7 @@ package io.gavel.reporter.ledger;
 
 import io.gavel.database.Database;
 import io.gavel.database.Migration;
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 import io.gavel.reporter.ledger.Catalog.Participant;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.ParticipantAddedDecoder;
@@ -33,7 +33,7 @@ final class Participants
     private static final List<Participant> BUILT_IN =
         List.of(new Participant(0, "operator", 0), new Participant(Catalog.LOST_PARTICIPANT_ID, "(lost)", 0));
 
-    private final Statements sql;
+    private final Sql sql;
     private final int endDayId;
     private final Map<Integer, Optional<Row>> cached = new HashMap<>();
 
@@ -42,7 +42,7 @@ final class Participants
     {
     }
 
-    Participants(final Statements sql, final int endDayId)
+    Participants(final Sql sql, final int endDayId)
     {
         this.sql = sql;
         this.endDayId = endDayId;

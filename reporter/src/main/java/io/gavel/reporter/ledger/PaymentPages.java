@@ -4,7 +4,7 @@ import io.gavel.client.Payment;
 import io.gavel.client.PaymentArchive;
 import io.gavel.client.PaymentPage;
 import io.gavel.database.Migration;
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 import io.gavel.schema.PaymentChangedDecoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.HistoryCursor;
@@ -31,10 +31,10 @@ final class PaymentPages
         "CREATE INDEX report_payments_owner ON report_payments (" + OWNER + ", payment_id)",
         "CREATE INDEX report_payments_events ON report_payments (event_seq)");
 
-    private final Statements sql;
+    private final Sql sql;
     private final Catalog catalog;
 
-    PaymentPages(final Statements sql, final Catalog catalog)
+    PaymentPages(final Sql sql, final Catalog catalog)
     {
         this.sql = sql;
         this.catalog = catalog;

@@ -1,6 +1,6 @@
 package io.gavel.reporter.ledger;
 
-import io.gavel.database.Statements;
+import io.gavel.database.Sql;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.PaymentChangedDecoder;
 import io.gavel.schema.PaymentStatus;
@@ -24,13 +24,13 @@ final class Payments
         "later.payment_id = own.payment_id AND later.id > own.id AND " + HOLDS.formatted("later") +
         ") ORDER BY id LIMIT ?";
 
-    private final Statements sql;
+    private final Sql sql;
 
     private record Change(long id, PaymentHistory history)
     {
     }
 
-    Payments(final Statements sql)
+    Payments(final Sql sql)
     {
         this.sql = sql;
     }

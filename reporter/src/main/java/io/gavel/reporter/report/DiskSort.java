@@ -1,9 +1,7 @@
 package io.gavel.reporter.report;
 
-import io.gavel.database.DatabaseException;
 import io.gavel.database.Sql;
 import io.gavel.database.SqliteDatabase;
-import io.gavel.database.Statements;
 import org.agrona.CloseHelper;
 
 import java.io.File;
@@ -31,7 +29,7 @@ public final class DiskSort implements AutoCloseable
 
     private final ToLongFunction<File> freeBytes;
     private Connection connection;
-    private Statements sql;
+    private Sql sql;
     private long added;
 
     public DiskSort()
@@ -53,9 +51,10 @@ public final class DiskSort implements AutoCloseable
     {
         if (isEmpty())
         {
-            connection = Sql.call(FAILURE, () -> DriverManager.getConnection("jdbc:sqlite:"));
+            connection =
+                Sql.call(FAILURE, () -> DriverManager.getConnection("jdbc:sqlite:?jdbc.get_generated_keys=false"));
             Sql.run(FAILURE, () -> connection.setAutoCommit(false));
-            sql = new Statements(connection, (what, cause) -> new DatabaseException(FAILURE, cause));
+            sql = Sql.caching(connection).failingWith(FAILURE);
             sql.update("CREATE TABLE sorted (key, value)");
         }
         sql.update("INSERT INTO sorted VALUES (?, ?)", key, value);

@@ -1,8 +1,8 @@
 package io.gavel.reporter.ledger;
 
 import io.gavel.database.Database;
+import io.gavel.database.Sql;
 import io.gavel.database.SqliteDatabase;
-import io.gavel.database.Statements;
 import io.gavel.events.TypedEvents;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.OrderDeletedDecoder;
@@ -31,7 +31,7 @@ class BlocksTest
         try (Connection connection = database.connect())
         {
             assertTrue(Tables.schema(database).claim(connection));
-            final Statements sql = new Statements(connection);
+            final Sql sql = Sql.caching(connection);
             final Blocks blocks = new Blocks(sql);
             final long firstId = blocks.flush();
             final UnsafeBuffer event =

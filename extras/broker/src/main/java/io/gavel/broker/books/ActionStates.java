@@ -1,8 +1,8 @@
 package io.gavel.broker.books;
 
 import io.gavel.broker.BookedAction.State;
-import io.gavel.broker.store.Sql;
 import io.gavel.broker.store.Table;
+import io.gavel.broker.store.Tables;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -45,23 +45,23 @@ final class ActionStates
 
     Optional<State> state(final Action action, final String venue)
     {
-        return books.sql.rows(STEPS).find(action.actionId(), venue).map(Step::state);
+        return books.tables.rows(STEPS).find(action.actionId(), venue).map(Step::state);
     }
 
     List<Step> steps(final Action action)
     {
-        return steps(books.sql, action.actionId());
+        return steps(books.tables, action.actionId());
     }
 
-    static List<Step> steps(final Sql sql, final long actionId)
+    static List<Step> steps(final Tables tables, final long actionId)
     {
-        return sql.list(Step.class, "SELECT * FROM action_states WHERE action_id = ?", actionId);
+        return tables.list(Step.class, "SELECT * FROM action_states WHERE action_id = ?", actionId);
     }
 
     /** The actions that a venue has made after an event on its shard, newest first. */
     List<Step> madeAfter(final String venue, final long eventId)
     {
-        return books.sql.list(Step.class,
+        return books.tables.list(Step.class,
             "SELECT * FROM action_states WHERE venue = ? AND begin_id > ? AND begin_id < ? ORDER BY begin_id DESC",
             venue, eventId, BookedIds.end(eventId));
     }
@@ -69,34 +69,34 @@ final class ActionStates
     /** All that it has made, in the order of booking. */
     List<Step> made(final String venue)
     {
-        return books.sql.list(
+        return books.tables.list(
             Step.class, "SELECT * FROM action_states WHERE venue = ? AND begin_id > 0 ORDER BY action_id", venue);
     }
 
     /** The last action that a venue has made up to an event on its shard. */
     Optional<Step> madeUpTo(final String venue, final long eventId)
     {
-        return books.sql.first(Step.class, """
+        return books.tables.first(Step.class, """
             SELECT * FROM action_states WHERE venue = ? AND begin_id > ? AND begin_id <= ?
             ORDER BY begin_id DESC LIMIT 1""", venue, BookedIds.of(BookedIds.shardOf(eventId), 0), eventId);
     }
 
     Action action(final long actionId)
     {
-        return books.sql.rows(Books.ACTIONS).get(actionId);
+        return books.tables.rows(Books.ACTIONS).get(actionId);
     }
 
     /** The actions on an asset that a venue has yet to make, oldest first. */
     List<Action> awaited(final String venue, final long assetId)
     {
-        return books.sql.rows(LAGS).find(assetId, venue).filter(lag -> lag.awaited > 0).isEmpty() ? List.of() :
+        return books.tables.rows(LAGS).find(assetId, venue).filter(lag -> lag.awaited > 0).isEmpty() ? List.of() :
             queryAwaited(venue, assetId);
     }
 
     /** Whether a venue and the customers count an asset in different shares. */
     boolean isSplitting(final String venue, final long assetId)
     {
-        return books.sql.rows(LAGS).find(assetId, venue).filter(lag -> lag.splits > 0).isPresent();
+        return books.tables.rows(LAGS).find(assetId, venue).filter(lag -> lag.splits > 0).isPresent();
     }
 
     void set(final Action action, final String venue, final State state)
@@ -106,7 +106,7 @@ final class ActionStates
 
     void put(final Step step)
     {
-        books.sql.rows(STEPS).put(step);
+        books.tables.rows(STEPS).put(step);
         recount(step.venue, action(step.actionId).terms().assetId());
     }
 
@@ -114,13 +114,13 @@ final class ActionStates
     {
         final List<Action> awaited = queryAwaited(venue, assetId);
         final long splits = awaited.stream().filter(action -> action.terms().isSplit()).count();
-        books.sql.rows(LAGS)
+        books.tables.rows(LAGS)
             .put(new Lag(assetId, venue, awaited.size(), (int)splits + books.suspense.heldSplits(venue, assetId)));
     }
 
     private List<Action> queryAwaited(final String venue, final long assetId)
     {
-        return books.sql.list(Action.class, """
+        return books.tables.list(Action.class, """
             SELECT actions.* FROM actions JOIN action_states USING (action_id)
             WHERE asset_id = ? AND venue = ? AND state IN ('AWAITED', 'OVERDUE') ORDER BY action_id""", assetId, venue);
     }

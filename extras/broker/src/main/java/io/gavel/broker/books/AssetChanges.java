@@ -29,14 +29,15 @@ public final class AssetChanges
     public AssetChanges(final Books books)
     {
         this.books = books;
-        rows = books.sql.rows(Assets.ASSETS);
+        rows = books.tables.rows(Assets.ASSETS);
     }
 
     /** Stores all the assets that a venue has at an event. */
     public void follow(final String venue, final List<VenueAsset> assets, final long eventId)
     {
-        final List<AssetLink> stored = books.sql.list(AssetLink.class, "SELECT * FROM asset_links");
-        books.sql.list(LedgerAsset.class, "SELECT * FROM assets").forEach(asset -> before.put(asset.assetId(), asset));
+        final List<AssetLink> stored = books.tables.list(AssetLink.class, "SELECT * FROM asset_links");
+        books.tables.list(LedgerAsset.class, "SELECT * FROM assets")
+            .forEach(asset -> before.put(asset.assetId(), asset));
         before.values().forEach(asset -> unlinked.put(asset.symbol(), asset.assetId()));
         stored.stream().filter(link -> link.assetId() != 0)
             .forEach(link -> unlinked.remove(before.get(link.assetId()).symbol()));
@@ -45,7 +46,8 @@ public final class AssetChanges
         links.removeIf(link -> link.venue().equals(venue) || link.assetId() == 0);
         for (final VenueAsset asset : assets)
         {
-            links.add(books.sql.rows(Assets.LINKS).find(venue, asset.venueAssetId()).filter(old -> old.assetId() != 0)
+            links.add(books.tables.rows(Assets.LINKS).find(venue, asset.venueAssetId())
+                .filter(old -> old.assetId() != 0)
                 .map(old -> new AssetLink(venue, asset, old.seenId(), old.assetId()))
                 .orElseGet(() -> new AssetLink(venue, asset, eventId, 0)));
         }
@@ -65,7 +67,7 @@ public final class AssetChanges
             }
         }
         final Set<AssetLink> unchanged = new HashSet<>(stored);
-        matched.stream().filter(link -> !unchanged.contains(link)).forEach(books.sql.rows(Assets.LINKS)::put);
+        matched.stream().filter(link -> !unchanged.contains(link)).forEach(books.tables.rows(Assets.LINKS)::put);
         before.values().stream().filter(old -> !firstLinks.containsKey(old.assetId()) && symbols.contains(old.symbol()))
             .forEach(old -> store(
                 new LedgerAsset(old.assetId(), old.symbol() + "@" + old.assetId(), old.decimals(), "")));
@@ -95,7 +97,7 @@ public final class AssetChanges
         rows.put(asset);
         if (old != null && !old.symbol().equals(asset.symbol()))
         {
-            books.sql.update("INSERT INTO former_symbols VALUES (?, ?, ?)",
+            books.tables.update("INSERT INTO former_symbols VALUES (?, ?, ?)",
                 new FormerSymbol(old.assetId(), old.symbol(), books.now));
             books.settings.venues().forEach(venue -> moveAt(venue.name(), old, asset));
             moveHolders(old, asset);
@@ -109,7 +111,7 @@ public final class AssetChanges
         books.orders.cancelAllIn(from.assetId());
         if (!isStillLinked)
         {
-            books.sql.rows(Books.VENUES).find(link.venue())
+            books.tables.rows(Books.VENUES).find(link.venue())
                 .ifPresent(omnibus -> new CorporateActions(books).carryOver(omnibus, from.assetId(), to.assetId()));
         }
         final boolean hasMoved = moveAt(link.venue(), from, to);
@@ -127,7 +129,7 @@ public final class AssetChanges
     /** Returns whether the venue keeps any of the asset. */
     private boolean moveAt(final String venue, final LedgerAsset from, final LedgerAsset to)
     {
-        return books.sql.rows(Books.VENUES).find(venue).map(omnibus ->
+        return books.tables.rows(Books.VENUES).find(venue).map(omnibus ->
         {
             final BigDecimal kept = books.ledger.balance(omnibus.account(), from.assetId()).balance();
             move(Balance.HOUSE, omnibus.account(), kept, from, to);

@@ -23,7 +23,7 @@ final class Assets
 
     LedgerAsset get(final long assetId)
     {
-        return books.sql.rows(ASSETS).get(assetId);
+        return books.tables.rows(ASSETS).get(assetId);
     }
 
     int decimals(final long assetId)
@@ -34,13 +34,13 @@ final class Assets
     /** The asset that has a symbol now. Refuses where there is none. */
     LedgerAsset named(final String symbol)
     {
-        return books.sql.first(LedgerAsset.class, "SELECT * FROM assets WHERE symbol = ?", symbol)
+        return books.tables.first(LedgerAsset.class, "SELECT * FROM assets WHERE symbol = ?", symbol)
             .orElseThrow(() -> books.unknown(symbol));
     }
 
     Optional<LedgerAsset> at(final String venue, final long venueAssetId)
     {
-        return books.sql.rows(LINKS).find(venue, venueAssetId).filter(link -> link.assetId() != 0)
+        return books.tables.rows(LINKS).find(venue, venueAssetId).filter(link -> link.assetId() != 0)
             .map(link -> get(link.assetId()));
     }
 
@@ -51,9 +51,9 @@ final class Assets
         {
             return at(venue, name.venueAssetId());
         }
-        return books.sql.first(Long.class,
+        return books.tables.first(Long.class,
             "SELECT asset_id FROM asset_links WHERE venue = ? AND symbol = ? AND asset_id <> 0", venue, name.symbol())
-            .or(() -> books.sql.first(Long.class,
+            .or(() -> books.tables.first(Long.class,
                 "SELECT asset_id FROM former_symbols WHERE symbol = ? ORDER BY until_at DESC LIMIT 1", name.symbol()))
             .map(this::get);
     }

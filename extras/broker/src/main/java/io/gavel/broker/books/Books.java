@@ -7,8 +7,8 @@ import io.gavel.broker.Incident;
 import io.gavel.broker.Notification;
 import io.gavel.broker.RefusedException;
 import io.gavel.broker.store.Rows;
-import io.gavel.broker.store.Sql;
 import io.gavel.broker.store.Table;
+import io.gavel.broker.store.Tables;
 
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -51,7 +51,7 @@ public final class Books
     final Assets assets = new Assets(this);
     final ActionStates actions = new ActionStates(this);
     final Entitlements entitlements = new Entitlements(this);
-    final Sql sql;
+    final Tables tables;
     final BrokerSettings settings;
     final Instant now;
 
@@ -59,9 +59,9 @@ public final class Books
     {
     }
 
-    public Books(final Sql sql, final BrokerSettings settings)
+    public Books(final Tables tables, final BrokerSettings settings)
     {
-        this.sql = sql;
+        this.tables = tables;
         this.settings = settings;
         now = settings.clock().instant().truncatedTo(ChronoUnit.MICROS);
     }
@@ -70,29 +70,30 @@ public final class Books
     public void incident(final String text)
     {
         LOG.log(WARNING, text);
-        sql.rows(INCIDENTS).append(new Incident(sql.rows(INCIDENTS).nextId(), now, text));
+        tables.rows(INCIDENTS).append(new Incident(tables.rows(INCIDENTS).nextId(), now, text));
     }
 
     public void notify(final long customerId, final Notification.Kind kind, final long orderId, final String text)
     {
-        final Rows<Notification> rows = sql.rows(NOTIFICATIONS);
+        final Rows<Notification> rows = tables.rows(NOTIFICATIONS);
         rows.append(new Notification(rows.nextId(), customerId, now, kind, orderId, text));
     }
 
     /** A venue's places by shard. None before its books are opened. */
-    public static NavigableMap<Integer, Omnibus> places(final Sql sql, final String venue)
+    public static NavigableMap<Integer, Omnibus> places(final Tables tables, final String venue)
     {
         final NavigableMap<Integer, Omnibus> places = new TreeMap<>();
-        sql.first(Omnibus.class, "SELECT * FROM venues WHERE name = ?", venue).ifPresent(first -> places.put(0, first));
-        sql.list(OnShard.class, "SELECT * FROM shards WHERE name = ?", venue)
+        tables.first(Omnibus.class, "SELECT * FROM venues WHERE name = ?", venue)
+            .ifPresent(first -> places.put(0, first));
+        tables.list(OnShard.class, "SELECT * FROM shards WHERE name = ?", venue)
             .forEach(each -> places.put(each.shardId, each.omnibus));
         return places;
     }
 
     Optional<Omnibus> place(final String venue, final int shardId)
     {
-        return shardId == 0 ? sql.rows(VENUES).find(venue) :
-            sql.rows(SHARDS).find(venue, shardId).map(OnShard::omnibus);
+        return shardId == 0 ? tables.rows(VENUES).find(venue) :
+            tables.rows(SHARDS).find(venue, shardId).map(OnShard::omnibus);
     }
 
     /** The place on the shard of an event. */
@@ -105,11 +106,11 @@ public final class Books
     {
         if (place.shardId() == 0)
         {
-            sql.rows(VENUES).put(place);
+            tables.rows(VENUES).put(place);
         }
         else
         {
-            sql.rows(SHARDS).put(new OnShard(place.shardId(), place));
+            tables.rows(SHARDS).put(new OnShard(place.shardId(), place));
         }
     }
 
@@ -126,7 +127,7 @@ public final class Books
 
     RefusedException unknown(final String name)
     {
-        return sql.rows(VENUES).find(home()).isPresent() ?
+        return tables.rows(VENUES).find(home()).isPresent() ?
             new RefusedException(RefusedException.Code.NOT_FOUND, "the venue does not list " + name) :
             new RefusedException(RefusedException.Code.UNAVAILABLE, "the broker has not reached its venue yet");
     }

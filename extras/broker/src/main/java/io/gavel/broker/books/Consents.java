@@ -2,7 +2,7 @@ package io.gavel.broker.books;
 
 import io.gavel.broker.LedgerAsset;
 import io.gavel.broker.RefusedException;
-import io.gavel.broker.store.Sql;
+import io.gavel.broker.store.Tables;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -36,50 +36,51 @@ public final class Consents
             RefusedException.require(
                 amount.scale() <= asset.decimals(), "amount: " + symbol + " has " + asset.decimals() + " decimals");
             final Instant expiresAt = books.now.plus(LIFE).truncatedTo(ChronoUnit.MILLIS);
-            revoke(books.sql, customerId);
-            books.sql.update(
+            revoke(books.tables, customerId);
+            books.tables.update(
                 "INSERT INTO consents VALUES (?, ?, ?, ?)", customerId, asset.assetId(), Books.text(amount), expiresAt);
             return expiresAt.toEpochMilli();
         });
         return new Consent(symbol, amount, Instant.ofEpochMilli(expiresMs));
     }
 
-    public static List<Consent> of(final Sql sql, final long customerId, final Instant now)
+    public static List<Consent> of(final Tables tables, final long customerId, final Instant now)
     {
-        return sql.list(Consent.class, "SELECT symbol, amount, expires_at FROM consents JOIN assets USING (asset_id) " +
+        return tables.list(Consent.class,
+            "SELECT symbol, amount, expires_at FROM consents JOIN assets USING (asset_id) " +
             "WHERE customer_id = ? AND expires_at > ?", customerId, now);
     }
 
     /** Of his second factors; 0 where he has none, and so needs no consent. */
-    public static long enrolment(final Sql sql, final long customerId)
+    public static long enrolment(final Tables tables, final long customerId)
     {
-        return sql.first(Long.class, "SELECT enrolment FROM factors WHERE customer_id = ?", customerId).orElse(0L);
+        return tables.first(Long.class, "SELECT enrolment FROM factors WHERE customer_id = ?", customerId).orElse(0L);
     }
 
     /** Returns whether he had one. */
-    public static boolean revoke(final Sql sql, final long customerId)
+    public static boolean revoke(final Tables tables, final long customerId)
     {
-        return sql.update("DELETE FROM consents WHERE customer_id = ?", customerId) == 1;
+        return tables.update("DELETE FROM consents WHERE customer_id = ?", customerId) == 1;
     }
 
     /** After a split, or its loss in a restore, the same number of shares is another part of the company. */
-    static void revokeIfSplit(final Sql sql, final Terms terms)
+    static void revokeIfSplit(final Tables tables, final Terms terms)
     {
         if (terms.isSplit())
         {
-            sql.update("DELETE FROM consents WHERE asset_id = ?", terms.assetId());
+            tables.update("DELETE FROM consents WHERE asset_id = ?", terms.assetId());
         }
     }
 
     /** Uses up the consent to a withdrawal, or refuses where one is needed and missing. */
     static void use(final Books books, final long customerId, final LedgerAsset asset, final BigDecimal amount)
     {
-        if (of(books.sql, customerId, books.now).stream()
+        if (of(books.tables, customerId, books.now).stream()
             .anyMatch(each -> each.asset.equals(asset.symbol()) && each.amount.compareTo(amount) == 0))
         {
-            revoke(books.sql, customerId);
+            revoke(books.tables, customerId);
         }
-        else if (enrolment(books.sql, customerId) != 0)
+        else if (enrolment(books.tables, customerId) != 0)
         {
             throw new RefusedException(RefusedException.Code.CONFLICT, "the customer has a second factor, and must " +
                 "first allow the withdrawal of " + Books.text(amount) + " " + asset.symbol() + " with it");

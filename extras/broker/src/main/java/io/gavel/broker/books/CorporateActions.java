@@ -6,7 +6,7 @@ import io.gavel.broker.BrokerSettings;
 import io.gavel.broker.Notice;
 import io.gavel.broker.RefusedException;
 import io.gavel.broker.store.Rows;
-import io.gavel.broker.store.Sql;
+import io.gavel.broker.store.Tables;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -53,21 +53,21 @@ public final class CorporateActions
     }
 
     /** The actions below an id, newest first. */
-    public static List<BookedAction> list(final Sql sql, final long beforeId, final int limit)
+    public static List<BookedAction> list(final Tables tables, final long beforeId, final int limit)
     {
-        return sql.list(Named.class, """
+        return tables.list(Named.class, """
             SELECT action_id, made_at, share.symbol, new_shares, old_shares, cash, COALESCE(money.symbol, '')
             FROM actions JOIN assets share USING (asset_id) LEFT JOIN assets money ON money.asset_id = cash_asset_id
             WHERE action_id < ? ORDER BY action_id DESC LIMIT ?""", beforeId, limit).stream()
             .map(each -> new BookedAction(each.actionId, each.madeAt, each.terms,
-                ActionStates.steps(sql, each.actionId).stream()
+                ActionStates.steps(tables, each.actionId).stream()
                 .collect(Collectors.toMap(ActionStates.Step::venue, ActionStates.Step::state)))).toList();
     }
 
     /** Goes on as if a venue had made an action. A split's orders go there again, and the house pays a dividend. */
     public void waive(final long actionId, final String venue)
     {
-        final Action action = books.sql.rows(Books.ACTIONS).find(actionId).filter(this::isMade).orElseThrow(
+        final Action action = books.tables.rows(Books.ACTIONS).find(actionId).filter(this::isMade).orElseThrow(
             () -> new RefusedException(RefusedException.Code.NOT_FOUND, "the broker has no action " + actionId));
         final State state = states.state(action, venue).orElseThrow(() -> new RefusedException(
             RefusedException.Code.NOT_FOUND, "no venue " + venue + " is expected to make action " + actionId));
@@ -81,7 +81,7 @@ public final class CorporateActions
     /** Gives up, or tells the staff, where a venue is late. All that the venue has done must have been booked. */
     public void noteOverdue(final String venue)
     {
-        for (final Action action : books.sql.list(Action.class, """
+        for (final Action action : books.tables.list(Action.class, """
             SELECT actions.* FROM action_states JOIN actions USING (action_id)
             WHERE venue = ? AND state = 'AWAITED' AND made_at < ?""", venue, books.now.minus(WINDOW)))
         {
@@ -136,7 +136,7 @@ public final class CorporateActions
         {
             return Optional.empty();
         }
-        return books.sql.list(Action.class, """
+        return books.tables.list(Action.class, """
             SELECT actions.* FROM actions JOIN action_states USING (action_id) WHERE asset_id = ? AND made_at >= ?
             AND venue = ? AND state <> 'MADE' ORDER BY action_id""", told.assetId(), time.minus(LATE_WINDOW), venue)
             .stream().filter(action -> action.terms().isSameAs(told) && isMade(action)).findFirst();
@@ -145,7 +145,7 @@ public final class CorporateActions
     /** Expects the other venues' recent actions of a venue whose books have just been opened. */
     void awaitRecent(final String venue)
     {
-        books.sql.list(Action.class, "SELECT * FROM actions WHERE made_at >= ?", books.now.minus(WINDOW)).stream()
+        books.tables.list(Action.class, "SELECT * FROM actions WHERE made_at >= ?", books.now.minus(WINDOW)).stream()
             .filter(action -> states.state(action, venue).isEmpty() && isMade(action))
             .forEach(action -> states.set(action, venue, State.AWAITED));
     }
@@ -191,16 +191,16 @@ public final class CorporateActions
     // Books take up the five days before they were opened. Those of release 0.2.0 kept no actions.
     private boolean hasEveryActionNear(final Instant time)
     {
-        return books.sql.first(Instant.class, "SELECT booked_at FROM entries ORDER BY entry_id LIMIT 1")
+        return books.tables.first(Instant.class, "SELECT booked_at FROM entries ORDER BY entry_id LIMIT 1")
             .filter(time::isAfter).isPresent() &&
-            books.sql.list(Omnibus.class, "SELECT * FROM venues").stream().allMatch(each -> each.openedId() != 0);
+            books.tables.list(Omnibus.class, "SELECT * FROM venues").stream().allMatch(each -> each.openedId() != 0);
     }
 
     /** The oldest action with these terms that another venue has made, and this one has not. */
     private Optional<Action> find(final String venue, final Instant time, final Terms told)
     {
         final List<Action> awaited = states.awaited(venue, told.assetId());
-        final List<Action> recent = books.sql.list(Action.class,
+        final List<Action> recent = books.tables.list(Action.class,
             "SELECT * FROM actions WHERE asset_id = ? AND made_at BETWEEN ? AND ? ORDER BY action_id", told.assetId(),
             time.minus(told.isSplit() ? LATE_WINDOW : WINDOW), time.plus(WINDOW));
         return Stream.concat(awaited.stream().filter(action -> action.terms().isSplit()), recent.stream())
@@ -211,10 +211,10 @@ public final class CorporateActions
     private Action begin(final String venue, final Instant time, final Terms terms, final Map<Long, BigDecimal> later)
     {
         final long assetId = terms.assetId();
-        final Rows<Action> rows = books.sql.rows(Books.ACTIONS);
+        final Rows<Action> rows = books.tables.rows(Books.ACTIONS);
         final Action action = rows.put(new Action(rows.nextId(), time, terms));
         books.orders.cancelAllIn(assetId);
-        Consents.revokeIfSplit(books.sql, terms);
+        Consents.revokeIfSplit(books.tables, terms);
         if (terms.isSplit())
         {
             books.orders.holdNewShares(terms);
@@ -230,7 +230,7 @@ public final class CorporateActions
         {
             // A venue without a log of actions tells only of those that move the firm's shares.
             if (!other.name().equals(venue) && (keeps(other.name(), assetId) ||
-                books.sql.rows(Books.VENUES).find(other.name()).map(Omnibus::followsLog).orElse(true)))
+                books.tables.rows(Books.VENUES).find(other.name()).map(Omnibus::followsLog).orElse(true)))
             {
                 states.set(action, other.name(), State.AWAITED);
             }
@@ -254,7 +254,7 @@ public final class CorporateActions
     private Map<Long, BigDecimal> movedAfter(final Omnibus omnibus, final long assetId, final long eventId)
     {
         final Map<Long, BigDecimal> later = new HashMap<>(Map.of(omnibus.account(), ZERO));
-        for (final Move move : books.sql.list(Move.class,
+        for (final Move move : books.tables.list(Move.class,
             "SELECT account, amount FROM entries WHERE contra = ? AND exec_id > ? AND exec_id < ? AND asset_id = ?",
             omnibus.account(), eventId, BookedIds.end(eventId), assetId))
         {
@@ -275,7 +275,7 @@ public final class CorporateActions
     /** The customers' deposits, withdrawals and write-offs. It reads only the entries after that time. */
     private List<Move> transferredAfter(final Instant time, final long assetId)
     {
-        return books.now.isAfter(time) ? books.sql.list(Move.class, """
+        return books.now.isAfter(time) ? books.tables.list(Move.class, """
             SELECT account, amount FROM entries WHERE entry_id >
             COALESCE((SELECT entry_id FROM entries WHERE booked_at <= ? ORDER BY entry_id DESC LIMIT 1), 0)
             AND asset_id = ? AND account + 0 > 0 AND kind IN ('DEPOSIT', 'WITHDRAWAL', 'WRITE_OFF')""",
@@ -289,7 +289,7 @@ public final class CorporateActions
 
     private boolean keeps(final String venue, final long assetId)
     {
-        return books.sql.rows(Books.VENUES).find(venue)
+        return books.tables.rows(Books.VENUES).find(venue)
             .filter(omnibus -> books.ledger.balance(omnibus.account(), assetId).balance().signum() > 0).isPresent();
     }
 

@@ -50,11 +50,11 @@ public final class Custody
         final Epochs epochs, final long eventSeq, final Account account, final List<VenueAsset> assets,
         final long actionId)
     {
-        final Rows<Omnibus> rows = books.sql.rows(Books.VENUES);
+        final Rows<Omnibus> rows = books.tables.rows(Books.VENUES);
         if (rows.find(venue).isEmpty())
         {
             final long id = epochs.id(eventSeq);
-            final long number = books.sql.list(Long.class, "SELECT MIN(omnibus) FROM venues").get(0) - 1;
+            final long number = books.tables.list(Long.class, "SELECT MIN(omnibus) FROM venues").get(0) - 1;
             rows.put(new Omnibus(venue, number, account.accountId(), epochs.venueId(), epochs.current(),
                 epochs.afterSeq(), id, id, actionId, id));
             new AssetChanges(books).follow(venue, assets, id);
@@ -69,18 +69,18 @@ public final class Custody
 
     public Optional<Omnibus> find()
     {
-        return books.sql.rows(Books.VENUES).find(venue);
+        return books.tables.rows(Books.VENUES).find(venue);
     }
 
     public Omnibus omnibus()
     {
-        return books.sql.rows(Books.VENUES).get(venue);
+        return books.tables.rows(Books.VENUES).get(venue);
     }
 
     /** By shard. None before the books are opened. */
     public NavigableMap<Integer, Omnibus> places()
     {
-        return Books.places(books.sql, venue);
+        return Books.places(books.tables, venue);
     }
 
     /** Stores the place on a shard. */
@@ -99,7 +99,7 @@ public final class Custody
     /** Stores up to which action of its log the venue is booked, or {@link Omnibus#NO_LOG}. */
     public void setActionId(final long actionId)
     {
-        books.sql.rows(Books.VENUES).put(omnibus().afterAction(actionId));
+        books.tables.rows(Books.VENUES).put(omnibus().afterAction(actionId));
     }
 
     /** What the venue shows beyond the ledger, by the ids of the assets where they differ. 0 is any unknown asset. */
@@ -109,7 +109,7 @@ public final class Custody
         account.balances().forEach(balance -> difference.merge(
             books.assets.at(venue, balance.asset().assetId()).map(LedgerAsset::assetId).orElse(0L), balance.balance(),
             BigDecimal::add));
-        books.sql.list(Ledger.Holding.class, "SELECT * FROM balances WHERE account = ?", omnibus().account())
+        books.tables.list(Ledger.Holding.class, "SELECT * FROM balances WHERE account = ?", omnibus().account())
             .forEach(each -> difference.merge(each.assetId(), each.balance().balance().negate(), BigDecimal::add));
         difference.values().removeIf(amount -> amount.signum() == 0);
         difference.replaceAll((assetId, amount) -> amount.stripTrailingZeros());
@@ -154,7 +154,7 @@ public final class Custody
     Map<Long, BigDecimal> movesByTerms(final long eventId, final Terms terms)
     {
         final BigDecimal kept = books.ledger.balance(omnibus().account(), terms.assetId()).balance()
-            .subtract(books.sql.list(BigDecimal.class,
+            .subtract(books.tables.list(BigDecimal.class,
             "SELECT amount FROM entries WHERE contra = ? AND exec_id > ? AND exec_id < ? AND asset_id = ?",
             omnibus().account(), eventId, BookedIds.end(eventId), terms.assetId()).stream()
             .reduce(BigDecimal.ZERO, BigDecimal::add));
@@ -170,7 +170,7 @@ public final class Custody
     // The venue rounds to its own decimals, which may not be the ledger's.
     private int decimals(final long assetId)
     {
-        return books.sql.list(AssetLink.class, "SELECT * FROM asset_links WHERE venue = ? AND asset_id = ?", venue,
+        return books.tables.list(AssetLink.class, "SELECT * FROM asset_links WHERE venue = ? AND asset_id = ?", venue,
             assetId).stream().map(link -> link.asset().decimals()).findFirst()
             .orElseGet(() -> books.assets.decimals(assetId));
     }

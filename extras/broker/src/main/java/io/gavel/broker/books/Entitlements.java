@@ -84,7 +84,7 @@ final class Entitlements
             {
                 books.notify(claim.customerId, Notification.Kind.DIVIDEND, 0,
                     dividendText(terms, venue, claim.quantity, cash, cash.compareTo(whole) == 0));
-                books.sql.rows(CLAIMS).put(new Claim(claim.actionId, claim.customerId, claim.quantity, ZERO, due));
+                books.tables.rows(CLAIMS).put(new Claim(claim.actionId, claim.customerId, claim.quantity, ZERO, due));
                 books.ledger.settle(fromHouse(Entry.Kind.DIVIDEND), claim.customerId, terms.cashAssetId(), cash);
             }
         });
@@ -95,12 +95,12 @@ final class Entitlements
     {
         final Terms terms = action.terms();
         final Ledger.Cause cause = fromHouse(Entry.Kind.BUST);
-        Consents.revokeIfSplit(books.sql, terms);
+        Consents.revokeIfSplit(books.tables, terms);
         forEach(action, claim ->
         {
             books.notify(claim.customerId, Notification.Kind.BUST, 0, "The venue has lost its last events, and with " +
                 "them the " + (terms.isSplit() ? "split" : "dividend") + " of " + symbol(terms.assetId()));
-            books.sql.rows(CLAIMS).put(new Claim(claim.actionId, claim.customerId, ZERO, ZERO, ZERO));
+            books.tables.rows(CLAIMS).put(new Claim(claim.actionId, claim.customerId, ZERO, ZERO, ZERO));
             books.ledger.settle(cause, claim.customerId, terms.assetId(), claim.shares.negate());
             books.ledger.settle(cause, claim.customerId, terms.cashAssetId(), claim.cash.negate());
         });
@@ -133,7 +133,7 @@ final class Entitlements
         {
             return ZERO;
         }
-        final Rows<Claim> rows = books.sql.rows(CLAIMS);
+        final Rows<Claim> rows = books.tables.rows(CLAIMS);
         final Claim old = rows.find(action.actionId(), customerId)
             .orElseGet(() -> new Claim(action.actionId(), customerId, ZERO, ZERO, ZERO));
         final BigDecimal quantity = old.quantity.add(by);
@@ -174,7 +174,7 @@ final class Entitlements
 
     private List<Claim> claims(final Action action, final long afterCustomerId)
     {
-        return books.sql.list(Claim.class,
+        return books.tables.list(Claim.class,
             "SELECT * FROM entitlements WHERE action_id = ? AND customer_id > ? ORDER BY customer_id LIMIT ?",
             action.actionId(), afterCustomerId, PAGE);
     }

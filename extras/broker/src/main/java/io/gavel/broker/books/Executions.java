@@ -5,8 +5,8 @@ import io.gavel.broker.Entry;
 import io.gavel.broker.Notification;
 import io.gavel.broker.Order;
 import io.gavel.broker.store.Rows;
-import io.gavel.broker.store.Sql;
 import io.gavel.broker.store.Table;
+import io.gavel.broker.store.Tables;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.Side;
 
@@ -86,9 +86,9 @@ public final class Executions
     }
 
     /** Whether the books have a trade, or have it as a bust or a correction has left it. */
-    public static boolean isBooked(final Sql sql, final Omnibus omnibus, final Execution report)
+    public static boolean isBooked(final Tables tables, final Omnibus omnibus, final Execution report)
     {
-        return sql.first(Fill.class, """
+        return tables.first(Fill.class, """
             SELECT fills.* FROM fills JOIN children USING (order_id)
             WHERE omnibus = ? AND match_id = ? AND child_id =
             ?""", omnibus.account(), report.matchId(), report.childId())
@@ -100,7 +100,7 @@ public final class Executions
     /** The children that the venue has, or may have, beyond an id. */
     public List<Child> working(final long afterChildId, final int limit)
     {
-        return books.sql.list(Child.class, """
+        return books.tables.list(Child.class, """
             SELECT * FROM children WHERE venue = ? AND child_id > ? AND state IN ('UNKNOWN', 'OPEN')
             ORDER BY child_id LIMIT ?""", venue, afterChildId, limit);
     }
@@ -108,7 +108,7 @@ public final class Executions
     /** The ids of the children that the venue must cancel: those that it has accepted, or was sent up to an id. */
     public List<Long> canceling(final long sentChildId)
     {
-        return books.sql.list(Long.class, """
+        return books.tables.list(Long.class, """
             SELECT child_id FROM orders CROSS JOIN children WHERE status = 'CANCELING'
             AND children.order_id = orders.order_id AND venue || '' = ?
             AND (state = 'OPEN' OR state = 'UNKNOWN' AND child_id + 0 <= ?)""", venue, sentChildId);
@@ -150,9 +150,9 @@ public final class Executions
     /** Sets the trades back to what they were at an event, as its shard has lost the later busts and corrections. */
     void setBack(final long omnibus, final long keptId)
     {
-        books.sql.list(FormerFill.class,
+        books.tables.list(FormerFill.class,
             "SELECT * FROM former_fills WHERE omnibus = ? AND exec_id > ? AND exec_id < ? ORDER BY exec_id DESC",
-            omnibus, keptId, BookedIds.end(keptId)).forEach(former -> books.sql.rows(FILLS).put(former.fill));
+            omnibus, keptId, BookedIds.end(keptId)).forEach(former -> books.tables.rows(FILLS).put(former.fill));
     }
 
     private void book(final Omnibus omnibus, final Execution report, final boolean isNew)
@@ -190,7 +190,7 @@ public final class Executions
 
     public Child child(final long childId)
     {
-        return books.sql.rows(Books.CHILDREN).find(childId).filter(child -> child.slice().venue().equals(venue))
+        return books.tables.rows(Books.CHILDREN).find(childId).filter(child -> child.slice().venue().equals(venue))
             .orElseThrow(() -> new IllegalStateException("the venue knows child order " + childId +
                 ", and the database does not: the database may be an older copy"));
     }
@@ -202,7 +202,7 @@ public final class Executions
         final boolean isBust = report.type() == ExecType.TRADE_CANCEL;
         final Fill fill = new Fill(omnibus, report.matchId(), order.terms().side(), order.orderId(),
             isBust ? ZERO : report.quantity(), report.price(), isBust ? ZERO : report.fee());
-        final Rows<Fill> fills = books.sql.rows(FILLS);
+        final Rows<Fill> fills = books.tables.rows(FILLS);
         final Fill before = report.type() == ExecType.TRADE ? null :
             fills.find(omnibus, fill.matchId, fill.side).filter(old -> old.orderId == fill.orderId).orElse(null);
 
@@ -224,7 +224,7 @@ public final class Executions
             settle(isBust ? Entry.Kind.BUST : Entry.Kind.CORRECTION, order, report, pair,
                 fill.shares().subtract(before.shares()),
                 fill.cash().subtract(fill.fee).subtract(before.cash()).add(before.fee));
-            books.sql.rows(FORMER_FILLS).put(new FormerFill(report.execId(), before));
+            books.tables.rows(FORMER_FILLS).put(new FormerFill(report.execId(), before));
             fills.put(fill);
         }
         else
@@ -240,7 +240,7 @@ public final class Executions
         final BigDecimal shares, final BigDecimal cash)
     {
         final Ledger.Cause cause = new Ledger.Cause(
-            kind, books.sql.rows(Books.VENUES).get(venue).account(), order.orderId(), report.execId());
+            kind, books.tables.rows(Books.VENUES).get(venue).account(), order.orderId(), report.execId());
         books.entitlements.settle(venue, cause, order.customerId(), pair.baseId(), shares);
         books.ledger.settle(cause, order.customerId(), pair.quoteId(), cash);
     }

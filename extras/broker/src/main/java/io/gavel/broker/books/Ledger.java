@@ -6,8 +6,8 @@ import io.gavel.broker.LedgerAsset;
 import io.gavel.broker.Notification;
 import io.gavel.broker.RefusedException;
 import io.gavel.broker.store.Rows;
-import io.gavel.broker.store.Sql;
 import io.gavel.broker.store.Table;
+import io.gavel.broker.store.Tables;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -68,10 +68,10 @@ public final class Ledger
     }
 
     /** What a customer owes, by symbol. */
-    public static Map<String, BigDecimal> debts(final Sql sql, final long customerId)
+    public static Map<String, BigDecimal> debts(final Tables tables, final long customerId)
     {
         final Map<String, BigDecimal> debts = new TreeMap<>();
-        sql.list(Holding.class, "SELECT * FROM balances WHERE account = ? AND debt <> '0'", customerId)
+        tables.list(Holding.class, "SELECT * FROM balances WHERE account = ? AND debt <> '0'", customerId)
             .forEach(each -> debts.merge(each.balance.asset(), each.debt, BigDecimal::add));
 
         return debts;
@@ -79,7 +79,7 @@ public final class Ledger
 
     void requireNoDebt(final long customerId)
     {
-        final List<String> debts = debts(books.sql, customerId).entrySet().stream()
+        final List<String> debts = debts(books.tables, customerId).entrySet().stream()
             .map(each -> Books.text(each.getValue()) + " " + each.getKey()).toList();
         if (!debts.isEmpty())
         {
@@ -118,7 +118,7 @@ public final class Ledger
 
     void requireCustomer(final long customerId)
     {
-        if (books.sql.rows(Books.CUSTOMERS).find(customerId).isEmpty())
+        if (books.tables.rows(Books.CUSTOMERS).find(customerId).isEmpty())
         {
             throw new RefusedException(RefusedException.Code.NOT_FOUND, "there is no customer " + customerId);
         }
@@ -166,7 +166,7 @@ public final class Ledger
             cause.kind.name().toLowerCase(Locale.ROOT);
         books.notify(account, Notification.Kind.SHORTFALL, cause.orderId, "You owe us " + debt);
         books.incident("customer " + account + " owes " + debt + ", which the house has advanced. The name is " +
-            books.sql.rows(Books.CUSTOMERS).get(account).name());
+            books.tables.rows(Books.CUSTOMERS).get(account).name());
     }
 
     /** Books an amount. What a customer gets pays a debt in that asset first, by a second entry. */
@@ -188,7 +188,7 @@ public final class Ledger
     private BigDecimal addDebt(final Cause cause, final long account, final LedgerAsset asset, final BigDecimal amount)
     {
         append(new Cause(Entry.Kind.SHORTFALL, Balance.HOUSE, cause.orderId, 0), account, asset, amount);
-        final Rows<Holding> rows = books.sql.rows(BALANCES);
+        final Rows<Holding> rows = books.tables.rows(BALANCES);
         final Holding old = rows.get(account, asset.assetId());
 
         // Queries compare the text with '0'.
@@ -199,7 +199,7 @@ public final class Ledger
     {
         change(cause.contra, asset, cause.contra == Balance.HOUSE ? amount.negate() : amount, ZERO);
         final BigDecimal balance = change(account, asset, amount, ZERO).balance();
-        final Rows<Line> entries = books.sql.rows(Books.ENTRIES);
+        final Rows<Line> entries = books.tables.rows(Books.ENTRIES);
         return entries.append(new Line(new Entry(entries.nextId(), books.now, cause.kind, account, cause.contra,
             asset.symbol(), amount, balance, cause.orderId, cause.execId), asset.assetId())).entry;
     }
@@ -207,7 +207,7 @@ public final class Ledger
     /** Gives an account's balance the asset's symbol of now. */
     void relabel(final long account, final LedgerAsset asset)
     {
-        if (books.sql.rows(BALANCES).find(account, asset.assetId()).isPresent())
+        if (books.tables.rows(BALANCES).find(account, asset.assetId()).isPresent())
         {
             change(account, asset, ZERO, ZERO);
         }
@@ -215,13 +215,13 @@ public final class Ledger
 
     private Holding holding(final long account, final long assetId)
     {
-        return books.sql.rows(BALANCES).find(account, assetId).orElseGet(
+        return books.tables.rows(BALANCES).find(account, assetId).orElseGet(
             () -> new Holding(new Balance(account, books.assets.get(assetId).symbol(), ZERO, ZERO), assetId, ZERO));
     }
 
     private List<Long> holders(final long assetId, final long afterId, final int limit)
     {
-        return books.sql.list(Long.class,
+        return books.tables.list(Long.class,
             "SELECT account FROM balances WHERE account > ? AND asset_id = ? ORDER BY account LIMIT ?", afterId,
             assetId, limit);
     }
@@ -236,6 +236,6 @@ public final class Ledger
         {
             throw new IllegalStateException("a balance would fall below zero: " + after);
         }
-        return books.sql.rows(BALANCES).put(new Holding(after, asset.assetId(), old.debt)).balance;
+        return books.tables.rows(BALANCES).put(new Holding(after, asset.assetId(), old.debt)).balance;
     }
 }

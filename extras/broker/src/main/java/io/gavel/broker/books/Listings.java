@@ -56,35 +56,35 @@ public final class Listings
         final Map<String, Listed> changed = new HashMap<>();
         for (final Described each : instruments)
         {
-            final AssetLink base = books.sql.rows(Assets.LINKS).get(venue, each.venueBaseId);
+            final AssetLink base = books.tables.rows(Assets.LINKS).get(venue, each.venueBaseId);
             final Pair pair =
-                new Pair(base.assetId(), books.sql.rows(Assets.LINKS).get(venue, each.venueQuoteId).assetId());
+                new Pair(base.assetId(), books.tables.rows(Assets.LINKS).get(venue, each.venueQuoteId).assetId());
             final String symbol = each.instrument.symbol();
             changed.put(symbol, new Listed(each.instrument, true, pair, each.venueBaseId, each.venueQuoteId));
             final String outsideId = base.asset().outsideId();
             if (!outsideId.isEmpty() && byAlias(venue, outsideId, pair).isEmpty())
             {
-                books.sql.rows(ALIASES).put(new Alias(venue, outsideId, pair.quoteId, symbol));
+                books.tables.rows(ALIASES).put(new Alias(venue, outsideId, pair.quoteId, symbol));
             }
         }
-        for (final Listed old : books.sql.list(Listed.class, "SELECT * FROM instruments WHERE venue = ?", venue))
+        for (final Listed old : books.tables.list(Listed.class, "SELECT * FROM instruments WHERE venue = ?", venue))
         {
             changed.putIfAbsent(old.instrument.symbol(), old.with(old.instrument, false));
             changed.remove(old.instrument.symbol(), old);
         }
-        changed.values().forEach(books.sql.rows(INSTRUMENTS)::put);
+        changed.values().forEach(books.tables.rows(INSTRUMENTS)::put);
     }
 
     /** Has a venue's instruments follow an asset that has joined another one, or left it. */
     void relink(final AssetLink link)
     {
         final long id = link.asset().venueAssetId();
-        for (final Listed old : books.sql.list(Listed.class,
+        for (final Listed old : books.tables.list(Listed.class,
             "SELECT * FROM instruments WHERE venue = ? AND ? IN (venue_base_id, venue_quote_id)", link.venue(), id))
         {
             final Pair pair = new Pair(old.venueBaseId == id ? link.assetId() : old.pair.baseId,
                 old.venueQuoteId == id ? link.assetId() : old.pair.quoteId);
-            books.sql.rows(INSTRUMENTS)
+            books.tables.rows(INSTRUMENTS)
                 .put(new Listed(old.instrument, old.isListed, pair, old.venueBaseId, old.venueQuoteId));
         }
     }
@@ -92,14 +92,14 @@ public final class Listings
     /** Gives an instrument its first price with the trade. The venue's own list follows half a second later. */
     void noteTrade(final String venue, final String symbol, final Pair pair, final BigDecimal price)
     {
-        final Rows<Listed> rows = books.sql.rows(INSTRUMENTS);
+        final Rows<Listed> rows = books.tables.rows(INSTRUMENTS);
         at(venue, symbol, pair).filter(listed -> listed.instrument.lastPrice().signum() == 0)
             .ifPresent(listed -> rows.put(listed.with(listed.instrument.withLastPrice(price), true)));
     }
 
     Optional<Listed> listed(final String venue, final String symbol)
     {
-        return books.sql.rows(INSTRUMENTS).find(venue, symbol).filter(Listed::isListed);
+        return books.tables.rows(INSTRUMENTS).find(venue, symbol).filter(Listed::isListed);
     }
 
     /** What a venue lists for an instrument of the home. Another symbol is trusted only by an outside id. */
@@ -124,14 +124,14 @@ public final class Listings
     /** Whether a venue lists an instrument that buys an asset. */
     boolean isBase(final String venue, final long assetId)
     {
-        return books.sql.first(String.class,
+        return books.tables.first(String.class,
             "SELECT symbol FROM instruments WHERE venue = ? AND base_id = ? AND is_listed = 1 LIMIT 1", venue, assetId)
             .isPresent();
     }
 
     private Optional<Listed> byAlias(final String venue, final String outsideId, final Pair pair)
     {
-        return books.sql.rows(ALIASES).find(venue, outsideId, pair.quoteId)
+        return books.tables.rows(ALIASES).find(venue, outsideId, pair.quoteId)
             .flatMap(alias -> listed(venue, alias.symbol)).filter(listed -> listed.pair.equals(pair));
     }
 }

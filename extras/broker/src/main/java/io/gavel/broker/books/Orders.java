@@ -64,7 +64,7 @@ public final class Orders
         final long heldId = terms.side() == Side.SELL ? pair.baseId() : pair.quoteId();
         books.ledger.requireAvailable(customerId, heldId, hold.of(terms.quantity()));
 
-        final Rows<Stored> rows = books.sql.rows(Books.ORDERS);
+        final Rows<Stored> rows = books.tables.rows(Books.ORDERS);
         requireRoom(rows);
         final Order order = new Order(
             rows.nextId(), customerId, books.now, terms, hold, Order.Progress.NONE, Order.Status.OPEN, "", books.now);
@@ -85,7 +85,8 @@ public final class Orders
 
     void cancelUncovered(final long customerId, final long assetId)
     {
-        books.sql.list(Stored.class, "SELECT * FROM orders WHERE customer_id = ? AND " + IS_OPEN, customerId).stream()
+        books.tables.list(Stored.class, "SELECT * FROM orders WHERE customer_id = ? AND " + IS_OPEN, customerId)
+            .stream()
             .filter(each -> each.heldAssetId() == assetId).forEach(each -> cancel(each.order, "INSUFFICIENT_FUNDS"));
     }
 
@@ -112,7 +113,7 @@ public final class Orders
 
     private List<Order> openIn(final long assetId)
     {
-        return books.sql.list(Order.class, """
+        return books.tables.list(Order.class, """
             SELECT * FROM orders WHERE order_id IN (SELECT order_id FROM orders WHERE wake_at IS NOT NULL
                 UNION SELECT order_id FROM children WHERE state IN ('UNKNOWN', 'OPEN'))
             AND base_id = ?""", assetId);
@@ -126,7 +127,7 @@ public final class Orders
         {
             throw new IllegalStateException(slice + " would overfill " + order);
         }
-        final Rows<Child> rows = books.sql.rows(Books.CHILDREN);
+        final Rows<Child> rows = books.tables.rows(Books.CHILDREN);
         final Child child =
             rows.put(new Child(rows.nextId(), orderId, books.now, slice, ZERO, Child.State.UNKNOWN, ""));
         holdAtVenue(order, child, ZERO);
@@ -146,7 +147,7 @@ public final class Orders
     /** Notes that a venue has accepted or ended a child. One that has ended stays as it is. */
     public void setState(final long childId, final Child.State state, final String reason)
     {
-        final Child child = books.sql.rows(Books.CHILDREN).get(childId);
+        final Child child = books.tables.rows(Books.CHILDREN).get(childId);
         if (!child.state().isFinal() && child.state() != state)
         {
             change(get(child.orderId()), child, child.with(child.filled(), state, reason));
@@ -179,19 +180,19 @@ public final class Orders
 
     Stored stored(final long orderId)
     {
-        return books.sql.rows(Books.ORDERS).get(orderId);
+        return books.tables.rows(Books.ORDERS).get(orderId);
     }
 
     Order store(final Order order)
     {
         final Stored old = stored(order.orderId());
         books.ledger.hold(order.customerId(), old.heldAssetId(), order.held().subtract(old.order.held()));
-        return books.sql.rows(Books.ORDERS).put(new Stored(order, old.pair)).order;
+        return books.tables.rows(Books.ORDERS).put(new Stored(order, old.pair)).order;
     }
 
     private void change(final Order parent, final Child before, final Child child)
     {
-        books.sql.rows(Books.CHILDREN).put(child);
+        books.tables.rows(Books.CHILDREN).put(child);
         if (child.working().compareTo(before.working()) == 0)
         {
             return;
@@ -234,7 +235,7 @@ public final class Orders
     {
         // The venue counts the child's own shares, whatever a split has made of the customer's.
         final Order.Hold hold = order.hold();
-        books.ledger.hold(books.sql.rows(Books.VENUES).get(child.slice().venue()).account(),
+        books.ledger.hold(books.tables.rows(Books.VENUES).get(child.slice().venue()).account(),
             stored(order.orderId()).heldAssetId(), order.terms().side() == Side.SELL ?
             child.working().subtract(workingBefore) :
             hold.of(child.working()).subtract(hold.of(workingBefore)));

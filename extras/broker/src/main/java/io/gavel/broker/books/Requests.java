@@ -46,10 +46,10 @@ public final class Requests
     {
         require(name, NAME, "name: expected 1 to 64 printable characters, without spaces at the ends");
         require(passwordHash, HASH, "passwordHash: expected at most 512 printable ASCII characters");
-        final Rows<Customer> customers = books.sql.rows(Books.CUSTOMERS);
+        final Rows<Customer> customers = books.tables.rows(Books.CUSTOMERS);
         return customers.get(once(0, key, name, () ->
         {
-            if (books.sql.first(Long.class, "SELECT customer_id FROM customers WHERE name = ?", name).isPresent())
+            if (books.tables.first(Long.class, "SELECT customer_id FROM customers WHERE name = ?", name).isPresent())
             {
                 throw new RefusedException(RefusedException.Code.CONFLICT, "another customer has this name");
             }
@@ -127,7 +127,7 @@ public final class Requests
     public Order cancel(final long customerId, final String key, final long orderId)
     {
         return order(customerId, key, "CANCEL " + orderId, () -> books.orders.cancel(
-            books.sql.rows(Books.ORDERS).find(orderId).map(Orders.Stored::order)
+            books.tables.rows(Books.ORDERS).find(orderId).map(Orders.Stored::order)
                 .filter(order -> order.customerId() == customerId).orElseThrow(
                 () -> new RefusedException(RefusedException.Code.NOT_FOUND, "you have no order " + orderId)),
             "REQUESTED"));
@@ -150,7 +150,7 @@ public final class Requests
         final long owner, final String key, final String body, final String symbol, final BigDecimal amount,
         final Function<LedgerAsset, Entry> action)
     {
-        final Rows<Ledger.Line> entries = books.sql.rows(Books.ENTRIES);
+        final Rows<Ledger.Line> entries = books.tables.rows(Books.ENTRIES);
         return entries.get(once(owner, key, body, () ->
         {
             final LedgerAsset asset = books.assets.named(symbol);
@@ -173,7 +173,7 @@ public final class Requests
     long once(final long owner, final String key, final String body, final Supplier<Long> action)
     {
         require(key, KEY, "the idempotency key: expected 1 to 64 printable ASCII characters");
-        final Rows<Done> rows = books.sql.rows(DONE);
+        final Rows<Done> rows = books.tables.rows(DONE);
         final Done done = rows.find(owner, key).orElseGet(() -> rows.put(new Done(owner, key, body, action.get())));
         if (!done.body.equals(body))
         {
@@ -186,7 +186,7 @@ public final class Requests
     /** Uses a key up, unless it is in use. */
     void note(final long owner, final String key, final String body)
     {
-        final Rows<Done> rows = books.sql.rows(DONE);
+        final Rows<Done> rows = books.tables.rows(DONE);
         if (rows.find(owner, key).isEmpty())
         {
             rows.put(new Done(owner, key, body, 0));

@@ -38,7 +38,7 @@ public final class Restore
             return;
         }
         // The venue has more open of these children than the books allow.
-        books.sql.list(Long.class, """
+        books.tables.list(Long.class, """
             SELECT child_id FROM children WHERE venue = ? AND state IN ('UNKNOWN', 'OPEN') AND order_id IN
             (SELECT order_id FROM entries WHERE contra = ? AND exec_id > ? AND exec_id < ?)""", venue,
             resumed.account(), keptId, BookedIds.end(keptId))
@@ -52,8 +52,8 @@ public final class Restore
         new Executions(books, venue).setBack(resumed.account(), keptId);
         books.suspense.dropAfter(venue, keptId);
         // The venue may give these ids to other assets.
-        books.sql.list(AssetLink.class, "SELECT * FROM asset_links WHERE venue = ? AND seen_id > ?", venue, keptId)
-            .forEach(link -> books.sql.rows(Assets.LINKS).put(link.to(0)));
+        books.tables.list(AssetLink.class, "SELECT * FROM asset_links WHERE venue = ? AND seen_id > ?", venue, keptId)
+            .forEach(link -> books.tables.rows(Assets.LINKS).put(link.to(0)));
         books.store(resumed);
         // The restored shard has an incident of its own. The gateway tells again of the transfers that were kept.
         final int shardId = resumed.shardId();
@@ -69,7 +69,7 @@ public final class Restore
     private void takeBack(final long afterId)
     {
         final Map<List<?>, Move> lost = new LinkedHashMap<>();
-        for (final Move move : books.sql.list(Move.class, """
+        for (final Move move : books.tables.list(Move.class, """
             SELECT account, asset_id, amount, exec_id FROM entries WHERE contra = ? AND exec_id > ? AND exec_id < ?
             ORDER BY exec_id""", resumed.account(), afterId, BookedIds.end(afterId)))
         {

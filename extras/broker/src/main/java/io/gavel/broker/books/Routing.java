@@ -54,12 +54,12 @@ public final class Routing
     /** Routes the orders that are due, and returns their number. */
     public int routeDue()
     {
-        final List<Long> due = books.sql.list(
+        final List<Long> due = books.tables.list(
             Long.class, "SELECT order_id FROM orders WHERE wake_at <= ? ORDER BY wake_at, order_id LIMIT " + BATCH,
             books.now);
         if (!due.isEmpty())
         {
-            final Map<Long, List<Child>> children = books.sql.list(Child.class, """
+            final Map<Long, List<Child>> children = books.tables.list(Child.class, """
                 SELECT * FROM children WHERE order_id IN
                 (SELECT order_id FROM orders WHERE wake_at <= ? ORDER BY wake_at, order_id LIMIT ?)""",
                 books.now, BATCH).stream().sorted(Comparator.comparing(Child::childId))
@@ -72,7 +72,7 @@ public final class Routing
     /** Makes the orders due that may be waiting for a venue. */
     public void wakeWaiting()
     {
-        books.sql.list(Order.class, "SELECT * FROM orders WHERE wake_at > ? AND wake_at <= ?", books.now,
+        books.tables.list(Order.class, "SELECT * FROM orders WHERE wake_at > ? AND wake_at <= ?", books.now,
             books.now.plus(RETRY)).forEach(order -> books.orders.store(order.wakingAt(books.now)));
     }
 
@@ -149,7 +149,7 @@ public final class Routing
                 .isPresent();
             if (takesOrders && !books.actions.isSplitting(instrument.venue(), stored.pair().baseId()))
             {
-                final long account = books.sql.rows(Books.VENUES).get(instrument.venue()).account();
+                final long account = books.tables.rows(Books.VENUES).get(instrument.venue()).account();
                 funds.add(new Router.Funds(
                     instrument, books.ledger.balance(account, stored.heldAssetId()).available().max(ZERO)));
             }

@@ -50,7 +50,7 @@ public final class Suspense
         final Terms terms = new Terms(books.assets.named(notice.asset()).assetId(), notice.newShares(),
             notice.oldShares(), pays ? Requests.positive("cash", notice.cash()) : ZERO,
             pays ? books.assets.named(notice.cashAsset()).assetId() : 0);
-        final Omnibus omnibus = books.sql.rows(Books.VENUES).find(venue).orElseThrow(
+        final Omnibus omnibus = books.tables.rows(Books.VENUES).find(venue).orElseThrow(
             () -> new RefusedException(RefusedException.Code.NOT_FOUND, "the books have no venue " + venue));
         new Requests(books).once(NOTICES, venue + " " + eventId, text(terms), () ->
         {
@@ -80,14 +80,14 @@ public final class Suspense
 
     void hold(final Held held)
     {
-        books.sql.update("INSERT INTO held_actions VALUES (?, ?, ?, ?, ?)", held);
+        books.tables.update("INSERT INTO held_actions VALUES (?, ?, ?, ?, ?)", held);
         books.actions.recount(held.venue, held.assetId);
     }
 
     /** Notes the event that moved the balances for a held action. The notice must name the action's own event. */
     void addTransfer(final Held held, final long transferId)
     {
-        books.sql.update("UPDATE held_actions SET transfer_id = ? WHERE venue = ? AND begin_id = ?", transferId,
+        books.tables.update("UPDATE held_actions SET transfer_id = ? WHERE venue = ? AND begin_id = ?", transferId,
             held.venue, held.beginId);
         if (transferId != held.beginId)
         {
@@ -98,7 +98,7 @@ public final class Suspense
     /** The last action of a venue up to an event that is still held. */
     Optional<Held> heldUpTo(final String venue, final long eventId)
     {
-        return books.sql.first(Held.class,
+        return books.tables.first(Held.class,
             "SELECT * FROM held_actions WHERE venue = ? AND begin_id <= ? ORDER BY begin_id DESC LIMIT 1", venue,
             eventId).filter(held -> BookedIds.shardOf(held.beginId) == BookedIds.shardOf(eventId));
     }
@@ -111,7 +111,7 @@ public final class Suspense
     /** Drops the actions that a venue has lost by a restore. */
     void dropAfter(final String venue, final long keptId)
     {
-        books.sql.list(
+        books.tables.list(
             Held.class, "SELECT * FROM held_actions WHERE venue = ? AND begin_id > ? AND begin_id < ?", venue,
             keptId, BookedIds.end(keptId)).forEach(this::drop);
     }
@@ -120,7 +120,7 @@ public final class Suspense
     {
         final String venue = omnibus.venue();
         final Optional<Held> held = heldUpTo(venue, eventId).filter(each -> each.beginId == eventId);
-        final List<Ledger.Line> got = books.sql.list(Ledger.Line.class, """
+        final List<Ledger.Line> got = books.tables.list(Ledger.Line.class, """
             SELECT * FROM entries WHERE contra = ? AND exec_id = ? AND exec_id > 0 AND account <= 0
             AND asset_id IN (?, ?)""",
             omnibus.account(), held.map(Held::transferId).orElse(eventId), terms.assetId(), terms.cashAssetId());
@@ -173,14 +173,14 @@ public final class Suspense
 
     private List<Held> heldSplitsOf(final String venue, final long assetId)
     {
-        return books.sql.list(Held.class,
+        return books.tables.list(Held.class,
             "SELECT * FROM held_actions WHERE venue = ? AND asset_id = ? AND is_split = 1 ORDER BY begin_id", venue,
             assetId);
     }
 
     private void drop(final Held held)
     {
-        books.sql.update("DELETE FROM held_actions WHERE venue = ? AND begin_id = ?", held.venue, held.beginId);
+        books.tables.update("DELETE FROM held_actions WHERE venue = ? AND begin_id = ?", held.venue, held.beginId);
         books.actions.recount(held.venue, held.assetId);
     }
 

@@ -1,7 +1,7 @@
 package io.gavel.broker.books;
 
 import io.gavel.broker.LedgerAsset;
-import io.gavel.broker.store.Sql;
+import io.gavel.database.DatabaseException;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -106,7 +106,7 @@ public final class VenueEvents
         {
             book(action);
         }
-        catch (final Sql.Failure e)
+        catch (final DatabaseException e)
         {
             throw e;
         }

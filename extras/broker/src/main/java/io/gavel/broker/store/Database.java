@@ -1,6 +1,7 @@
 package io.gavel.broker.store;
 
 import io.gavel.broker.RefusedException;
+import io.gavel.database.DatabaseException;
 import io.gavel.process.Threads;
 import io.gavel.threads.VitalThreads;
 
@@ -48,7 +49,7 @@ public final class Database implements AutoCloseable
     private final String instance = UUID.randomUUID().toString();
     private final BlockingQueue<Job<?>> queue = new LinkedBlockingQueue<>(QUEUE_MAX);
     private final Semaphore reading = new Semaphore(READERS);
-    private final Queue<Sql> idleReaders = new ArrayBlockingQueue<>(READERS);
+    private final Queue<Tables> idleReaders = new ArrayBlockingQueue<>(READERS);
     private final Thread thread = new Thread(VitalThreads.loop(this::run), "broker-database");
     private final ScheduledExecutorService checkpoints =
         Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "broker-checkpoint"));
@@ -56,7 +57,7 @@ public final class Database implements AutoCloseable
     private volatile long term;
     private volatile boolean isClosed;
     private volatile String warning;
-    private Sql writer;
+    private Tables writer;
     private boolean hasLock;
     private long version = -1;
     private long committedVersion;
@@ -70,21 +71,21 @@ public final class Database implements AutoCloseable
 
     private static final class Job<T> extends CompletableFuture<T>
     {
-        private final Function<Sql, T> work;
+        private final Function<Tables, T> work;
         private final long term;
         private T result;
         private RuntimeException failure;
 
-        Job(final Function<Sql, T> work, final long term)
+        Job(final Function<Tables, T> work, final long term)
         {
             this.work = work;
             this.term = term;
         }
 
-        void runOn(final Sql sql)
+        void runOn(final Tables tables)
         {
             failure = null;
-            result = work.apply(sql);
+            result = work.apply(tables);
         }
 
         boolean answer()
@@ -157,13 +158,13 @@ public final class Database implements AutoCloseable
      *
      * @return completes after the commit, on the writer's thread. After UNAVAILABLE it may or may not be committed.
      */
-    public <T> CompletableFuture<T> write(final Function<Sql, T> work)
+    public <T> CompletableFuture<T> write(final Function<Tables, T> work)
     {
         return writeAsLeader(0, work);
     }
 
     /** As {@link #write}, but fails as UNAVAILABLE unless this instance leads in that term. */
-    public <T> CompletableFuture<T> writeAsLeader(final long inTerm, final Function<Sql, T> work)
+    public <T> CompletableFuture<T> writeAsLeader(final long inTerm, final Function<Tables, T> work)
     {
         final Job<T> job = new Job<>(work, inTerm);
         if (!queue.offer(job))
@@ -178,7 +179,7 @@ public final class Database implements AutoCloseable
     }
 
     /** Runs queries on the caller's thread. Each sees what is committed by then. */
-    public <T> T read(final Function<Sql, T> queries)
+    public <T> T read(final Function<Tables, T> queries)
     {
         try
         {
@@ -192,25 +193,25 @@ public final class Database implements AutoCloseable
             Thread.currentThread().interrupt();
             throw unavailable("the read was interrupted");
         }
-        Sql sql = idleReaders.poll();
+        Tables tables = idleReaders.poll();
         try
         {
-            sql = sql == null ? dialect.connect() : sql;
-            return queries.apply(sql);
+            tables = tables == null ? dialect.connect() : tables;
+            return queries.apply(tables);
         }
-        catch (final SQLException | Sql.Failure e)
+        catch (final SQLException | DatabaseException e)
         {
             warn("can't read the database: " + e.getMessage());
-            Dialect.close(sql);
-            sql = null;
+            Dialect.close(tables);
+            tables = null;
             closeReaders();
             throw unavailable("the broker can't read its database");
         }
         finally
         {
-            if (sql != null && (isClosed || !idleReaders.offer(sql)))
+            if (tables != null && (isClosed || !idleReaders.offer(tables)))
             {
-                Dialect.close(sql);
+                Dialect.close(tables);
             }
             reading.release();
         }
@@ -221,7 +222,7 @@ public final class Database implements AutoCloseable
     {
         isClosed = true;
         checkpoints.shutdown();
-        write(sql -> null);
+        write(tables -> null);
         Threads.await(() ->
         {
             thread.join();
@@ -234,7 +235,7 @@ public final class Database implements AutoCloseable
     {
         try
         {
-            read(sql -> sql.list(Long.class, "PRAGMA wal_checkpoint(PASSIVE)"));
+            read(tables -> tables.list(Long.class, "PRAGMA wal_checkpoint(PASSIVE)"));
         }
         catch (final RefusedException e)
         {
@@ -349,9 +350,9 @@ public final class Database implements AutoCloseable
         }
         catch (final RuntimeException e)
         {
-            if (e instanceof Sql.Failure && !Dialect.isFaultOfStatement((SQLException)e.getCause()))
+            if (e instanceof DatabaseException failure && !Dialect.isFaultOfStatement(failure.getCause()))
             {
-                throw (SQLException)e.getCause();
+                throw failure.getCause();
             }
             job.failure = e;
             return false;

@@ -65,11 +65,11 @@ final class Dialect implements AutoCloseable
             e.getSQLState().matches("(22|23|42)...");
     }
 
-    static void close(final Sql sql)
+    static void close(final Tables tables)
     {
-        if (sql != null)
+        if (tables != null)
         {
-            close(sql.connection());
+            close(tables.connection());
         }
     }
 
@@ -78,16 +78,16 @@ final class Dialect implements AutoCloseable
         return isSqlite;
     }
 
-    Sql connect() throws SQLException
+    Tables connect() throws SQLException
     {
         if (isSqlite)
         {
             final Properties properties = new Properties();
             properties.putAll(Map.of("synchronous", "FULL", "busy_timeout", "10000", "cache_size", "-32768",
                 "jdbc.get_generated_keys", "false"));
-            return new Sql(wrapper.apply(DriverManager.getConnection(url, properties)));
+            return new Tables(wrapper.apply(DriverManager.getConnection(url, properties)));
         }
-        return new Sql(wrapper.apply(PostgresConnections.open(url,
+        return new Tables(wrapper.apply(PostgresConnections.open(url,
             // An error's detail would bring rows into the log.
             Map.of("ApplicationName", "gavel-broker", "reWriteBatchedInserts", "true", "socketTimeout", "60",
                 "logServerErrorDetail", "false"),
@@ -95,14 +95,14 @@ final class Dialect implements AutoCloseable
             Map.of("idle_in_transaction_session_timeout", "10s", "enable_seqscan", "off", "jit", "off"))));
     }
 
-    Sql connectWriter() throws SQLException
+    Tables connectWriter() throws SQLException
     {
         if (isSqlite && fileLock == null)
         {
             lockFile();
         }
-        final Sql sql = connect();
-        try (Statement statement = sql.connection().createStatement())
+        final Tables tables = connect();
+        try (Statement statement = tables.connection().createStatement())
         {
             if (isSqlite)
             {
@@ -112,52 +112,52 @@ final class Dialect implements AutoCloseable
             {
                 statement.execute(POSTGRESQL_WRITER);
             }
-            sql.connection().setAutoCommit(false);
-            return sql;
+            tables.connection().setAutoCommit(false);
+            return tables;
         }
         catch (final SQLException e)
         {
-            close(sql);
+            close(tables);
             throw e;
         }
     }
 
     /** Waits for the turn to write. */
-    void begin(final Sql sql)
+    void begin(final Tables tables)
     {
         if (!isSqlite)
         {
-            sql.select(String.class, "SELECT pg_advisory_xact_lock(" + WRITE_LOCK + ")", List.of());
+            tables.select(String.class, "SELECT pg_advisory_xact_lock(" + WRITE_LOCK + ")", List.of());
         }
     }
 
-    boolean tryToLead(final Sql sql)
+    boolean tryToLead(final Tables tables)
     {
         return isSqlite ||
-            sql.select(Long.class, "SELECT pg_try_advisory_lock(" + LEADER_LOCK + ")::int", List.of()).get(0) == 1;
+            tables.select(Long.class, "SELECT pg_try_advisory_lock(" + LEADER_LOCK + ")::int", List.of()).get(0) == 1;
     }
 
-    void createTablesIfNone(final Sql sql) throws SQLException
+    void createTablesIfNone(final Tables tables) throws SQLException
     {
-        final List<String> tables = sql.list(String.class, isSqlite ? "SELECT name FROM sqlite_master" :
+        final List<String> names = tables.list(String.class, isSqlite ? "SELECT name FROM sqlite_master" :
             "SELECT tablename FROM pg_tables WHERE schemaname = current_schema()");
-        if (tables.contains("broker"))
+        if (names.contains("broker"))
         {
             return;
         }
-        if (!tables.isEmpty())
+        if (!names.isEmpty())
         {
-            throw new IllegalStateException("it has the tables of something else, such as " + tables.get(0));
+            throw new IllegalStateException("it has the tables of something else, such as " + names.get(0));
         }
-        run(sql, "schema.sql");
-        sql.update("INSERT INTO broker VALUES (1, ?, 0, '')", UUID.randomUUID().toString().substring(0, 8));
+        run(tables, "schema.sql");
+        tables.update("INSERT INTO broker VALUES (1, ?, 0, '')", UUID.randomUUID().toString().substring(0, 8));
     }
 
     /** Runs the statements of a resource. */
-    void run(final Sql sql, final String script) throws SQLException
+    void run(final Tables tables, final String script) throws SQLException
     {
         try (InputStream in = Dialect.class.getResourceAsStream(script);
-            Statement statement = sql.connection().createStatement())
+            Statement statement = tables.connection().createStatement())
         {
             statement.executeUpdate(new String(in.readAllBytes(), StandardCharsets.UTF_8)
                 .replace(" ID ", isSqlite ? " INTEGER " : " BIGINT ")

@@ -16,7 +16,7 @@ public final class Rows<R extends Record>
 {
     private static final int KEPT_MAX = 60_000;
 
-    private final Sql sql;
+    private final Tables tables;
     private final Table<R> table;
     private final String select;
     private final String upsert;
@@ -26,11 +26,11 @@ public final class Rows<R extends Record>
     private final List<R> appended = new ArrayList<>();
     private long lastId = -1;
 
-    Rows(final Sql sql, final Table<R> table)
+    Rows(final Tables tables, final Table<R> table)
     {
-        this.sql = sql;
+        this.tables = tables;
         this.table = table;
-        final List<String> columns = sql.columnsOf(table.name);
+        final List<String> columns = tables.columnsOf(table.name);
         select = "SELECT * FROM " + table.name + " WHERE " + String.join(" = ? AND ", table.keyColumns) + " = ?";
         // No row changes its customer. SQLite would write the index of that column again even for the same value.
         upsert = "INSERT INTO " + table.name + " VALUES (?" + ", ?".repeat(columns.size() - 1) + ") ON CONFLICT (" +
@@ -42,7 +42,7 @@ public final class Rows<R extends Record>
     public Optional<R> find(final Object... key)
     {
         return kept.computeIfAbsent(
-            List.of(key), absent -> sql.select(table.type, select, Columns.of(key)).stream().findFirst());
+            List.of(key), absent -> tables.select(table.type, select, Columns.of(key)).stream().findFirst());
     }
 
     /** The row of a key that must be there. */
@@ -55,7 +55,7 @@ public final class Rows<R extends Record>
     public R put(final R row)
     {
         changed.put(table.key.apply(row), keep(row));
-        sql.onWrite();
+        tables.onWrite();
         return row;
     }
 
@@ -63,7 +63,7 @@ public final class Rows<R extends Record>
     public R append(final R row)
     {
         appended.add(row);
-        sql.onWrite();
+        tables.onWrite();
         return row;
     }
 
@@ -86,7 +86,8 @@ public final class Rows<R extends Record>
     {
         if (lastId < 0)
         {
-            lastId = sql.select(Long.class, "SELECT MAX(" + table.keyColumns.get(0) + ") FROM " + table.name, List.of())
+            lastId =
+                tables.select(Long.class, "SELECT MAX(" + table.keyColumns.get(0) + ") FROM " + table.name, List.of())
                 .get(0);
         }
         return lastId;
@@ -97,7 +98,7 @@ public final class Rows<R extends Record>
         if (!changed.isEmpty() || !appended.isEmpty())
         {
             appended.addAll(changed.values());
-            sql.batch(upsert, appended);
+            tables.batch(upsert, appended);
             appended.clear();
             changed.clear();
         }

@@ -103,9 +103,9 @@ public final class Dealer implements AutoCloseable
     /** Stores an incident without waiting. It is logged also where the database is away. */
     void incident(final String text)
     {
-        database.write(sql ->
+        database.write(tables ->
         {
-            new Books(sql, settings).incident(text);
+            new Books(tables, settings).incident(text);
             return null;
         }).exceptionally(unstored ->
         {
@@ -121,7 +121,7 @@ public final class Dealer implements AutoCloseable
         {
             try
             {
-                return database.writeAsLeader(term, sql -> work.apply(new Books(sql, settings))).join();
+                return database.writeAsLeader(term, tables -> work.apply(new Books(tables, settings))).join();
             }
             catch (final CompletionException e)
             {
@@ -160,7 +160,7 @@ public final class Dealer implements AutoCloseable
             try
             {
                 // Connecting fences the venue's other session, so an instance that only thinks that it leads must not.
-                database.writeAsLeader(term, sql -> null).join();
+                database.writeAsLeader(term, tables -> null).join();
                 try (Link link =
                     new Link(venue, parties.get(venue.name()), ids, settings.clock(), () -> LockSupport.unpark(thread));
                     Session session = new Session(this, venue, term, link, ids))
@@ -181,7 +181,8 @@ public final class Dealer implements AutoCloseable
                     incident("no order goes to " + venue.name() + ": " + why);
                 }
                 // Orders expire also while no session runs. Where this fails, the next try repeats it.
-                database.writeAsLeader(term, sql -> new Routing(new Books(sql, settings), this::isTrading).routeDue());
+                database.writeAsLeader(term,
+                    tables -> new Routing(new Books(tables, settings), this::isTrading).routeDue());
                 final boolean hasLasted = System.nanoTime() - beginNs > RETRY_MAX.toNanos();
                 retry = hasLasted ? RETRY_MIN : Collections.min(List.of(retry.multipliedBy(2), RETRY_MAX));
                 pause(retry);

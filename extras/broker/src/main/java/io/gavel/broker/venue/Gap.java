@@ -33,7 +33,7 @@ final class Gap
         final ClientOrderIds ids, final Database database)
     {
         final int shardId = from.shardId();
-        final Predicate<Execution> isBooked = row -> database.read(sql -> Executions.isBooked(sql, from, row));
+        final Predicate<Execution> isBooked = row -> database.read(tables -> Executions.isBooked(tables, from, row));
         final List<GatewayClient.Timed> rows =
             gateway.trades(from, link.map(), ids, row -> row.type() == ExecType.TRADE && isBooked.test(row));
         // With this answer, the link has every report that the gateway had.

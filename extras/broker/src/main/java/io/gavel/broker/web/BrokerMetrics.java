@@ -60,7 +60,7 @@ final class BrokerMetrics implements Monitored
 
     private DoubleSupplier read(final String query)
     {
-        return orUnknown(() -> broker.database().read(sql -> sql.list(Long.class, query).get(0)));
+        return orUnknown(() -> broker.database().read(tables -> tables.list(Long.class, query).get(0)));
     }
 
     private static DoubleSupplier orUnknown(final DoubleSupplier figure)

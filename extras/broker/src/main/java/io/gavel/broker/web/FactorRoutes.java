@@ -54,7 +54,7 @@ final class FactorRoutes implements FactorStore
             new Route(CUSTOMER, PUT, "/v1" + CONSENT, this::consent),
             new Route(CUSTOMER, GET, "/v1" + CONSENT, call -> consents(call.customerId())),
             new Route(CUSTOMER, DELETE, "/v1" + CONSENT, call ->
-            broker.database().write(sql -> Consents.revoke(sql, call.customerId())).thenApply(had -> Map.of())),
+            broker.database().write(tables -> Consents.revoke(tables, call.customerId())).thenApply(had -> Map.of())),
             new Route(STAFF, GET, StaffRoutes.CUSTOMER_PATH + CONSENT,
             call -> consents(StaffRoutes.customer(broker, call).customerId())),
             new Route(STAFF, POST, StaffRoutes.CUSTOMER_PATH + "/factor-resets", this::reset))).toList();
@@ -77,17 +77,18 @@ final class FactorRoutes implements FactorStore
         final String token = Call.bearer(call.context());
         final String key = call.idempotencyKey();
         logons.requireFresh(token);
-        return broker.database().write(sql ->
+        return broker.database().write(tables ->
         {
             // A first factor or a reset may have come in between.
-            logons.standing(sql, token).requireFresh(settings.clock.instant());
-            return Consents.give(new Books(sql, ofBooks), call.customerId(), key, asset, amount);
+            logons.standing(tables, token).requireFresh(settings.clock.instant());
+            return Consents.give(new Books(tables, ofBooks), call.customerId(), key, asset, amount);
         });
     }
 
     private Object consents(final long customerId)
     {
-        return Map.of("items", broker.database().read(sql -> Consents.of(sql, customerId, settings.clock.instant())));
+        return Map.of("items",
+            broker.database().read(tables -> Consents.of(tables, customerId, settings.clock.instant())));
     }
 
     private Object reset(final Call call)
@@ -98,12 +99,12 @@ final class FactorRoutes implements FactorStore
         {
             throw Problem.invalid("why: expected 1 to " + WHY_LENGTH_MAX + " characters");
         }
-        return broker.database().write(sql ->
+        return broker.database().write(tables ->
         {
-            sql.update("UPDATE factors SET version = version + 1, enrolment = 0, state = '' WHERE customer_id = ?",
+            tables.update("UPDATE factors SET version = version + 1, enrolment = 0, state = '' WHERE customer_id = ?",
                 customer.customerId());
-            Logons.endTokens(sql, customer.customerId(), "");
-            final Books books = new Books(sql, ofBooks);
+            Logons.endTokens(tables, customer.customerId(), "");
+            final Books books = new Books(tables, ofBooks);
             books.notify(customer.customerId(), Notification.Kind.FACTOR, 0,
                 "Staff removed all your second factors and recovery codes." + WARNING);
             books.incident(
@@ -115,7 +116,7 @@ final class FactorRoutes implements FactorStore
     @Override
     public Row read(final String owner)
     {
-        return broker.database().read(sql -> sql.first(Row.class,
+        return broker.database().read(tables -> tables.first(Row.class,
             "SELECT version, enrolment, state FROM factors WHERE customer_id = ?", Long.parseLong(owner)))
             .orElse(Row.NONE);
     }
@@ -124,21 +125,21 @@ final class FactorRoutes implements FactorStore
     public boolean replace(final String owner, final Row next, final String news)
     {
         final long customerId = Long.parseLong(owner);
-        return broker.database().write(sql ->
+        return broker.database().write(tables ->
         {
-            final long enrolment = Consents.enrolment(sql, customerId);
-            if (sql.update(FactorStore.upsert("customer_id"), customerId, next) != 1)
+            final long enrolment = Consents.enrolment(tables, customerId);
+            if (tables.update(FactorStore.upsert("customer_id"), customerId, next) != 1)
             {
                 return false;
             }
             // A password alone, or the factor that is now removed, may have given the consent.
             if (enrolment != next.enrolment())
             {
-                Consents.revoke(sql, customerId);
+                Consents.revoke(tables, customerId);
             }
             if (!news.isEmpty())
             {
-                new Books(sql, ofBooks)
+                new Books(tables, ofBooks)
                     .notify(customerId, Notification.Kind.FACTOR, 0, "Your second factors changed. " + news + WARNING);
             }
             return true;
@@ -195,7 +196,7 @@ final class FactorRoutes implements FactorStore
         @Override
         public void onRemoved()
         {
-            broker.database().write(sql -> Logons.endTokens(sql, customerId, token)).join();
+            broker.database().write(tables -> Logons.endTokens(tables, customerId, token)).join();
         }
 
         @Override

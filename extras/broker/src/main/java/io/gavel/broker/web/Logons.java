@@ -3,7 +3,7 @@ package io.gavel.broker.web;
 import io.gavel.broker.Broker;
 import io.gavel.broker.Customer;
 import io.gavel.broker.books.Consents;
-import io.gavel.broker.store.Sql;
+import io.gavel.broker.store.Tables;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -112,13 +112,13 @@ final class Logons implements AutoCloseable
         final Token token =
             new Token(Secrets.random(), clock.instant().plus(TOKEN_LIFE).truncatedTo(ChronoUnit.MICROS));
         final long id = customer.customerId();
-        return broker.database().write(sql ->
+        return broker.database().write(tables ->
         {
             // Logons by password alone must not push out the tokens that have shown a factor.
-            sql.update("DELETE FROM tokens WHERE customer_id = ? AND hash NOT IN (SELECT hash FROM tokens " +
+            tables.update("DELETE FROM tokens WHERE customer_id = ? AND hash NOT IN (SELECT hash FROM tokens " +
                 "WHERE customer_id = ? ORDER BY (enrolment <> 0 AND expires_at > ?) DESC, expires_at DESC LIMIT ?)",
                 id, id, clock.instant(), TOKENS_MAX - 1);
-            return sql.update("INSERT INTO tokens SELECT ?, customer_id, ?, 0, 0 FROM customers " +
+            return tables.update("INSERT INTO tokens SELECT ?, customer_id, ?, 0, 0 FROM customers " +
                 "WHERE customer_id = ? AND password_hash = ?",
                 stored(token.token()), token.expiresAt(), id, customer.passwordHash());
         }).thenApply(count -> Optional.of(token).filter(each -> count == 1).orElseThrow(Logons::wrongPassword));
@@ -127,12 +127,12 @@ final class Logons implements AutoCloseable
     /** Refuses a token that is unknown, ended or expired. */
     Standing standing(final String token)
     {
-        return broker.database().read(sql -> standing(sql, token));
+        return broker.database().read(tables -> standing(tables, token));
     }
 
-    Standing standing(final Sql sql, final String token)
+    Standing standing(final Tables tables, final String token)
     {
-        return sql.first(Standing.class, """
+        return tables.first(Standing.class, """
             SELECT customer_id, COALESCE(factors.enrolment, 0), tokens.enrolment, proved_at
             FROM tokens LEFT JOIN factors USING (customer_id) WHERE hash = ? AND expires_at > ?""",
             stored(token), clock.instant())
@@ -148,27 +148,28 @@ final class Logons implements AutoCloseable
 
     CompletableFuture<?> prove(final String token, final long enrolment)
     {
-        return broker.database().write(sql ->
-            sql.update("UPDATE tokens SET enrolment = ?, proved_at = ? WHERE hash = ?",
+        return broker.database().write(tables ->
+            tables.update("UPDATE tokens SET enrolment = ?, proved_at = ? WHERE hash = ?",
             enrolment, clock.instant(), stored(token)));
     }
 
     /** Also revokes the withdrawal that one of them may have allowed. Returns how many ended. */
-    static int endTokens(final Sql sql, final long customerId, final String keptToken)
+    static int endTokens(final Tables tables, final long customerId, final String keptToken)
     {
-        Consents.revoke(sql, customerId);
-        return sql.update("DELETE FROM tokens WHERE customer_id = ? AND hash <> ?", customerId, stored(keptToken));
+        Consents.revoke(tables, customerId);
+        return tables.update("DELETE FROM tokens WHERE customer_id = ? AND hash <> ?", customerId, stored(keptToken));
     }
 
     String nameOf(final long customerId)
     {
         return broker.database()
-            .read(sql -> sql.list(String.class, "SELECT name FROM customers WHERE customer_id = ?", customerId)).get(0);
+            .read(tables -> tables.list(String.class, "SELECT name FROM customers WHERE customer_id = ?", customerId))
+            .get(0);
     }
 
     CompletableFuture<?> logOff(final String token)
     {
-        return broker.database().write(sql -> sql.update("DELETE FROM tokens WHERE hash = ?", stored(token)))
+        return broker.database().write(tables -> tables.update("DELETE FROM tokens WHERE hash = ?", stored(token)))
             .thenApply(count -> Map.of());
     }
 
@@ -178,9 +179,9 @@ final class Logons implements AutoCloseable
         final String name = nameOf(customerId);
         // The staff may set another meanwhile, which whoever knows the old one must not undo.
         return check(name, password, address, device).thenCompose(customer -> hash(newPassword).thenCompose(hash ->
-            broker.database().write(sql -> sql.first(Long.class,
+            broker.database().write(tables -> tables.first(Long.class,
                 "SELECT customer_id FROM customers WHERE customer_id = ? AND password_hash = ?",
-                customerId, customer.passwordHash()).map(id -> replace(sql, id, hash)))
+                customerId, customer.passwordHash()).map(id -> replace(tables, id, hash)))
             .thenApply(done -> done.orElseThrow(Logons::wrongPassword))
             .thenApply(done ->
             {
@@ -191,14 +192,14 @@ final class Logons implements AutoCloseable
 
     CompletableFuture<?> setPassword(final long customerId, final String password)
     {
-        return hash(password).thenCompose(hash -> broker.database().write(sql -> replace(sql, customerId, hash)));
+        return hash(password).thenCompose(hash -> broker.database().write(tables -> replace(tables, customerId, hash)));
     }
 
     /** Ends all of the customer's tokens too. */
-    private static Map<?, ?> replace(final Sql sql, final long customerId, final String hash)
+    private static Map<?, ?> replace(final Tables tables, final long customerId, final String hash)
     {
-        sql.update("UPDATE customers SET password_hash = ? WHERE customer_id = ?", hash, customerId);
-        endTokens(sql, customerId, "");
+        tables.update("UPDATE customers SET password_hash = ? WHERE customer_id = ?", hash, customerId);
+        endTokens(tables, customerId, "");
         return Map.of();
     }
 

@@ -139,7 +139,7 @@ final class NotificationRelay implements AutoCloseable
         }
         // A database that has lost its last rows gives their ids out again. The cursor then goes back.
         final long to = Math.min(newestId, cursor + BATCH);
-        final List<Notice> notices = broker.database().read(sql -> sql.list(Row.class,
+        final List<Notice> notices = broker.database().read(tables -> tables.list(Row.class,
             "SELECT notifications.*, COALESCE(reason, '') FROM notifications LEFT JOIN orders USING (order_id) " +
             "WHERE notification_id > ? AND notification_id <= ? ORDER BY notification_id", cursor, to))
             .stream().filter(row -> !isOwnCancel(row)).map(row -> notice(row.notification)).toList();
@@ -149,7 +149,8 @@ final class NotificationRelay implements AutoCloseable
 
     private long newestId()
     {
-        return broker.database().read(sql -> sql.list(Long.class, "SELECT MAX(notification_id) FROM notifications"))
+        return broker.database()
+            .read(tables -> tables.list(Long.class, "SELECT MAX(notification_id) FROM notifications"))
             .get(0);
     }
 

@@ -82,7 +82,7 @@ final class Reconciler implements AutoCloseable
     {
         final Instant now = settings.clock.instant();
         // A run that lies ahead was stored by a wrong clock.
-        final Optional<Head> last = broker.database().read(sql -> sql.first(Head.class,
+        final Optional<Head> last = broker.database().read(tables -> tables.first(Head.class,
             "SELECT * FROM reconciliations WHERE venue = ? AND run_at BETWEEN ? AND ? ORDER BY run_id DESC LIMIT 1",
             name, now.truncatedTo(ChronoUnit.DAYS), now));
         return last.map(run -> run.outcome == Outcome.FAILED && now.isAfter(run.time.plus(RETRY))).orElse(true);
@@ -163,12 +163,12 @@ final class Reconciler implements AutoCloseable
         LOGGER.log(outcome == Outcome.AGREED ? System.Logger.Level.INFO : System.Logger.Level.ERROR,
             "reconciliation with " + venue + ": " + outcome + ", " + detail + (breaks.isEmpty() ? "" : ": " + breaks));
         final Instant now = settings.clock.instant().truncatedTo(ChronoUnit.MICROS);
-        return broker.database().write(sql ->
+        return broker.database().write(tables ->
         {
-            final long runId = sql.list(Long.class, "SELECT MAX(run_id) FROM reconciliations").get(0) + 1;
+            final long runId = tables.list(Long.class, "SELECT MAX(run_id) FROM reconciliations").get(0) + 1;
             final Head head = new Head(runId, now, venue, outcome, detail);
-            sql.update("INSERT INTO reconciliations VALUES (?, ?, ?, ?, ?)", head);
-            breaks.forEach(each -> sql.update("INSERT INTO breaks VALUES (?, ?, ?, ?)", runId, each));
+            tables.update("INSERT INTO reconciliations VALUES (?, ?, ?, ?, ?)", head);
+            breaks.forEach(each -> tables.update("INSERT INTO breaks VALUES (?, ?, ?, ?)", runId, each));
             return new Run(head, breaks);
         }).join();
     }
@@ -176,10 +176,10 @@ final class Reconciler implements AutoCloseable
     /** Newest first. */
     List<Run> runs(final long beforeId, final int limit)
     {
-        return broker.database().read(sql -> sql
+        return broker.database().read(tables -> tables
             .list(Head.class, "SELECT * FROM reconciliations WHERE run_id < ? ORDER BY run_id DESC LIMIT ?",
                 beforeId, limit)
-            .stream().map(head -> new Run(head, sql.list(Break.class,
+            .stream().map(head -> new Run(head, tables.list(Break.class,
                 "SELECT asset, books, statement FROM breaks WHERE run_id = ? ORDER BY asset", head.runId)))
             .toList());
     }

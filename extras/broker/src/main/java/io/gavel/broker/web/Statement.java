@@ -65,9 +65,9 @@ record Statement(String day, Map<Integer, Long> eventSeqs, Map<VenueAsset.Name, 
      */
     List<Break> breaks(final Database database, final String venue, final Instant now)
     {
-        return database.read(sql ->
+        return database.read(tables ->
         {
-            final Map<Integer, Omnibus> places = Books.places(sql, venue);
+            final Map<Integer, Omnibus> places = Books.places(tables, venue);
             if (places.isEmpty())
             {
                 throw new IllegalStateException("the broker has not reached this venue yet");
@@ -80,7 +80,7 @@ record Statement(String day, Map<Integer, Long> eventSeqs, Map<VenueAsset.Name, 
             {
                 final long eventId =
                     BookedIds.of(shardId, Epochs.id(places.get(shardId).epoch(), eventSeqs.get(shardId)));
-                sql.first(Instant.class, "SELECT booked_at" + LATER + " ORDER BY exec_id LIMIT 1", account, eventId,
+                tables.first(Instant.class, "SELECT booked_at" + LATER + " ORDER BY exec_id LIMIT 1", account, eventId,
                     BookedIds.end(eventId)).filter(now.minus(LAG_MAX)::isAfter).ifPresent(since ->
                     {
                         throw new IllegalStateException(
@@ -90,8 +90,8 @@ record Statement(String day, Map<Integer, Long> eventSeqs, Map<VenueAsset.Name, 
                 arguments.addAll(List.of(account, eventId, BookedIds.end(eventId)));
             }
             final Map<Long, BigDecimal> booked =
-                Amount.addUp(sql.list(Amount.class, query.toString(), arguments.toArray()), new HashMap<>());
-            return compare(booked, sql.list(Link.class, """
+                Amount.addUp(tables.list(Amount.class, query.toString(), arguments.toArray()), new HashMap<>());
+            return compare(booked, tables.list(Link.class, """
                 SELECT asset_id, COALESCE(venue_asset_id, 0), COALESCE(link.symbol, assets.symbol || '@' || asset_id)
                 FROM assets LEFT JOIN (SELECT * FROM asset_links WHERE venue = ?) link USING (asset_id)""", venue));
         });

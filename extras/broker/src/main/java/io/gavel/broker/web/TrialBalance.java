@@ -24,7 +24,7 @@ final class TrialBalance
     /** In each break the books are what the firm owes, and the statement is the omnibus accounts. */
     static List<Break> breaks(final Database database)
     {
-        final List<Own> firm = database.read(sql -> sql.list(Own.class, """
+        final List<Own> firm = database.read(tables -> tables.list(Own.class, """
             SELECT (SELECT MAX(entry_id) FROM entries), (SELECT MAX(account) FROM balances), balances.*
             FROM balances WHERE account <= 0"""));
         final Map<Long, BigDecimal> owed = new HashMap<>();
@@ -39,14 +39,14 @@ final class TrialBalance
             Amount.addUp(page(database, after, firm.get(0).lastEntryId), owed);
         }
         return Break.between(owed, had, assetId -> database.read(
-            sql -> sql.list(String.class, "SELECT symbol FROM assets WHERE asset_id = ?", assetId).get(0)));
+            tables -> tables.list(String.class, "SELECT symbol FROM assets WHERE asset_id = ?", assetId).get(0)));
     }
 
     // With "+ 0" the database goes through the few later entries, and not through all those of the accounts.
     private static List<Amount> page(final Database database, final long after, final long lastEntryId)
     {
         final long last = after + ACCOUNTS_PER_PAGE;
-        return database.read(sql -> sql.list(Amount.class, """
+        return database.read(tables -> tables.list(Amount.class, """
             SELECT 1, asset_id, balance FROM balances WHERE account > ? AND account <= ?
             UNION ALL
             SELECT 0, asset_id, amount FROM entries WHERE entry_id > ? AND account + 0 > ? AND account + 0 <= ?""",

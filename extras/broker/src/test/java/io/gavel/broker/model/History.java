@@ -554,8 +554,8 @@ final class History
 
     private static List<Long> knownSplits(final Broker broker)
     {
-        return broker.database().read(sql ->
-            sql.list(Long.class, "SELECT asset_id FROM actions WHERE new_shares <> old_shares ORDER BY action_id"));
+        return broker.database().read(tables ->
+            tables.list(Long.class, "SELECT asset_id FROM actions WHERE new_shares <> old_shares ORDER BY action_id"));
     }
 
     private void note(final String kind, final String detail)

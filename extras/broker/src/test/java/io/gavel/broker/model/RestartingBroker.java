@@ -141,10 +141,10 @@ public final class RestartingBroker implements AutoCloseable
     void allowOneShare(final long customerId, final String symbol)
     {
         final String key = key();
-        broker.database().write(sql ->
+        broker.database().write(tables ->
         {
-            sql.update("INSERT INTO factors VALUES (?, 1, 1, '') ON CONFLICT DO NOTHING", customerId);
-            return Consents.give(new Books(sql, settings), customerId, key, symbol, BigDecimal.ONE);
+            tables.update("INSERT INTO factors VALUES (?, 1, 1, '') ON CONFLICT DO NOTHING", customerId);
+            return Consents.give(new Books(tables, settings), customerId, key, symbol, BigDecimal.ONE);
         }).join();
     }
 

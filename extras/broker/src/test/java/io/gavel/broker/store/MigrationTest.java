@@ -102,13 +102,13 @@ class MigrationTest
     {
         try (Dialect dialect = new Dialect(url, UnaryOperator.identity());
             Connection from = DriverManager.getConnection(file);
-            ResultSet tables = from.getMetaData().getTables(null, null, "%", new String[]{ "TABLE" }))
+            ResultSet names = from.getMetaData().getTables(null, null, "%", new String[]{ "TABLE" }))
         {
-            final Sql to = dialect.connectWriter();
+            final Tables to = dialect.connectWriter();
             dialect.run(to, "schema.sql");
-            while (tables.next())
+            while (names.next())
             {
-                copyRows(from, tables.getString("TABLE_NAME"), to.connection());
+                copyRows(from, names.getString("TABLE_NAME"), to.connection());
             }
             to.connection().commit();
             Dialect.close(to);

@@ -80,7 +80,7 @@ class BrokerNotifierTest
         try (Notifier other = Notifier.open(notifier))
         {
             other.outbox().store()
-                .run(sql -> sql.update("DELETE FROM notifier_mailbox WHERE letter NOT LIKE '%Confirm%'"));
+                .run(tables -> tables.update("DELETE FROM notifier_mailbox WHERE letter NOT LIKE '%Confirm%'"));
         }
         restart(notifier);
         deposit(broker.server, 2);
@@ -152,7 +152,7 @@ class BrokerNotifierTest
         awaitTold(List.of("Deposited 1 USD", "Deposited 2 USD"));
 
         broker.server.broker().database()
-            .write(sql -> sql.update("DELETE FROM notifications WHERE notification_id > 1")).join();
+            .write(tables -> tables.update("DELETE FROM notifications WHERE notification_id > 1")).join();
         restart(notifier);
         try (Notifier reader = Notifier.open(notifier))
         {

@@ -241,10 +241,10 @@ class BrokerRestTest
     void shouldShowNoPriceWhileAVenueHasYetToSplit()
     {
         final Database database = broker.server.broker().database();
-        database.write(sql -> sql.update("""
+        database.write(tables -> tables.update("""
             INSERT INTO lags SELECT base_id, venue, 0, 1 FROM instruments WHERE base = 'BTC' LIMIT 1""")).join();
         final ServedBroker.Answer during = broker.call("", "GET", "/v1/price?symbol=BTC/USDT", "");
-        database.write(sql -> sql.update("DELETE FROM lags")).join();
+        database.write(tables -> tables.update("DELETE FROM lags")).join();
 
         assertEquals(503, during.status());
         assertTrue(during.body().toString().contains("BTC is being split"), during::toString);
@@ -402,7 +402,7 @@ class BrokerRestTest
         final CompletableFuture<Void> asked = new CompletableFuture<>();
         try (Logons logons = new Logons(broker.server.broker(), broker.settings))
         {
-            broker.server.broker().database().write(sql -> asked.join());
+            broker.server.broker().database().write(tables -> asked.join());
             final CompletableFuture<?> byStaff = logons.setPassword(customerId, "the staff's one");
             final CompletableFuture<?> byThief =
                 logons.changePassword(customerId, PASSWORD, "the thief's one", "here", NEW);

@@ -254,8 +254,8 @@ class ConsentHistoriesTest
         }
         assertEquals(allowed, broker.get(token, CONSENT).at("/items/0/amount").asInt(), "the consent");
         assertEquals(balance, broker.server.broker().balances(1).get(0).balance().intValueExact(), "the balance");
-        assertEquals(List.of(changes), broker.server.broker().database().read(sql ->
-            sql.list(Long.class, "SELECT COUNT(*) FROM notifications WHERE kind = 'FACTOR' AND customer_id = 1")));
+        assertEquals(List.of(changes), broker.server.broker().database().read(tables ->
+            tables.list(Long.class, "SELECT COUNT(*) FROM notifications WHERE kind = 'FACTOR' AND customer_id = 1")));
     }
 
     /** Takes 30 seconds, for the app's next code. */

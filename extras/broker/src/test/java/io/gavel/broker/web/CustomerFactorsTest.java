@@ -109,7 +109,8 @@ class CustomerFactorsTest
         final String renewed = step(token, "recovery-codes", "").ok().at("/recoveryCodes/0").asString();
         assertCode("WRONG_FACTOR", prove(token, recoveryCodes.get(1).asString()));
         final String stored =
-            broker.server.broker().database().read(sql -> sql.list(String.class, "SELECT state FROM factors")).get(0);
+            broker.server.broker().database().read(tables -> tables.list(String.class, "SELECT state FROM factors"))
+            .get(0);
         assertFalse(stored.contains(secret) || stored.replace("-", "").contains(renewed.replace("-", "")));
 
         broker.restart(settings -> settings.factors = new FactorSettings("another-" + KEY, null));

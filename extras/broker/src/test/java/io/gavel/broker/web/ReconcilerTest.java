@@ -234,7 +234,7 @@ class ReconcilerTest
 
     private void update(final String statement, final Object... arguments)
     {
-        broker.server.broker().database().write(sql -> sql.update(statement, arguments)).join();
+        broker.server.broker().database().write(tables -> tables.update(statement, arguments)).join();
     }
 
     private static JsonNode breakOf(final String asset, final BigDecimal books, final BigDecimal statement)

@@ -144,7 +144,7 @@ final class ServedBroker implements AutoCloseable
     {
         // The clock stands, so asking by REST again and again would use up the customer's requests.
         eventually(() -> server.broker().database()
-            .read(sql -> sql.list(String.class, "SELECT status FROM orders WHERE order_id = ?", orderId))
+            .read(tables -> tables.list(String.class, "SELECT status FROM orders WHERE order_id = ?", orderId))
             .contains(status));
         assertEquals(status, get(token, "/v1/orders/" + orderId).get("status").asString());
     }

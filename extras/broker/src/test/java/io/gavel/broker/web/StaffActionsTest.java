@@ -29,7 +29,7 @@ class StaffActionsTest
             broker.fill(token, 2);
             broker.staff("POST", "customers/dora/withdrawals", shares).ok();
             final long matchId = broker.server.broker().database()
-                .read(sql -> sql.list(Long.class, "SELECT match_id FROM fills")).get(0);
+                .read(tables -> tables.list(Long.class, "SELECT match_id FROM fills")).get(0);
             assertFalse(broker.sandbox.operator().ledger().bustTrade(matchId).join().isRejected());
             ServedBroker.eventually(() -> !broker.server.broker().debts(1).isEmpty());
 

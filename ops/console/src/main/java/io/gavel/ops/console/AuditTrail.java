@@ -6,7 +6,6 @@ import io.gavel.database.Migration;
 import io.gavel.database.Schema;
 import io.gavel.database.Sql;
 import io.gavel.database.SqliteDatabase;
-import io.gavel.database.Statements;
 import io.gavel.format.Disks;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.projection.Progress;
@@ -80,7 +79,7 @@ final class AuditTrail implements AutoCloseable
     private final Retention limits;
     // Null after a failure, until the next transaction.
     private Connection connection;
-    private Statements statements;
+    private Sql statements;
     // From a failure until a trial write has worked.
     private volatile boolean isFailing;
     // With the rows that he may lose before the next count.
@@ -132,7 +131,7 @@ final class AuditTrail implements AutoCloseable
         connection.setAutoCommit(true);
         Sql.execute(connection, "PRAGMA synchronous = FULL");
         connection.setAutoCommit(false);
-        statements = new Statements(connection);
+        statements = Sql.caching(connection);
     }
 
     /** Writes what the console was asked, before it is done. Gives the row's id. */
@@ -336,7 +335,7 @@ final class AuditTrail implements AutoCloseable
 
     private int update(final String sql, final Object... values)
     {
-        return statements.updateAndCount(sql, printable(values));
+        return statements.update(sql, printable(values));
     }
 
     /** Cuts long texts short, and replaces their control characters. */
