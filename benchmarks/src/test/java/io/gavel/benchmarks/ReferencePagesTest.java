@@ -6,6 +6,7 @@ import io.gavel.cluster.config.NodeSetting;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.gateway.itch.ItchSettings;
 import io.gavel.ops.Gavel;
+import io.gavel.ops.cli.Reason;
 import io.gavel.ops.cli.VenueOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,16 +50,17 @@ class ReferencePagesTest
             # Commands
 
             This page lists Gavel's commands and their options, as `./gavel COMMAND --help` prints them. Every command
-            also takes `--json`, which makes it print JSON. A *venue* is one exchange that runs on Gavel, and its
-            *nodes* are the processes that each keep a copy of its state and match its orders. The
-            [glossary](../concepts/glossary.md) explains Gavel's other words.
+            also takes `--json`, which makes it print JSON. The [glossary](../concepts/glossary.md) explains the words.
             [The command line](../operating/command-line.md) says how a command finds the venue that it acts on.
             """);
         table("command", "what it does");
         gavel.getSubcommands().forEach((name, command) ->
             row("[`" + name + "`](#gavel-" + name + ")", command.getCommandSpec().usageMessage().description()[0]));
         page.append("\n## Venue options\n");
-        arguments(venueOptions(gavel.getSubcommands().get("hash").getCommandSpec()));
+        final CommandSpec halt = gavel.getSubcommands().get("halt").getCommandSpec();
+        arguments(optionsOf(VenueOptions.class, halt));
+        page.append("\n## The reason\n");
+        arguments(optionsOf(Reason.class, halt));
         gavel.getSubcommands().forEach((name, command) -> command("gavel " + name, command.getCommandSpec()));
         page.append("\n## Drills\n");
         table("drill", "what it does");
@@ -112,7 +114,15 @@ class ReferencePagesTest
         spec.options().stream().filter(option -> !EVERYWHERE.contains(option.longestName())).forEach(arguments::add);
         page.append(name.split(" ").length > 2 ? "\n### " : "\n## ").append(name).append("\n\n")
             .append(text(spec.usageMessage().description()));
-        page.append(arguments.removeAll(venueOptions(spec)) ? " Takes the [venue options](#venue-options).\n" : "\n");
+        if (arguments.removeAll(optionsOf(VenueOptions.class, spec)))
+        {
+            page.append(" Takes the [venue options](#venue-options).");
+        }
+        if (arguments.removeAll(optionsOf(Reason.class, spec)))
+        {
+            page.append(" Needs [`--why`](#the-reason).");
+        }
+        page.append('\n');
         arguments(arguments);
         final String footer = String.join("\n", spec.usageMessage().footer()).formatted().strip();
         if (!footer.isEmpty())
@@ -124,9 +134,9 @@ class ReferencePagesTest
             .forEach(below -> command(name + " " + below.name(), below));
     }
 
-    private static List<ArgSpec> venueOptions(final CommandSpec spec)
+    private static List<ArgSpec> optionsOf(final Class<?> mixinType, final CommandSpec spec)
     {
-        return spec.mixins().values().stream().filter(mixin -> mixin.userObject() instanceof VenueOptions)
+        return spec.mixins().values().stream().filter(mixin -> mixinType.isInstance(mixin.userObject()))
             .flatMap(mixin -> mixin.args().stream()).toList();
     }
 
