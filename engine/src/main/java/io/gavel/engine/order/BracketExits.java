@@ -93,9 +93,8 @@ public final class BracketExits
         candidate.accountId = exit.accountId;
         candidate.instrumentId = exit.instrumentId;
         candidate.instrument = venue.instruments().get(exit.instrumentId);
-        candidate.form.exitOf(exit, candidate.instrument.book());
+        OrderAdapter.describeExit(exit, candidate);
         candidate.clOrdId.ofExit(exit.entryOrderId, clOrdIdText, owner.hashSalt());
-        candidate.priceTicks = candidate.form.priceTicks;
         candidate.feeRate = reservedFeeRate(exit, owner);
         candidate.findRows(owner);
     }

@@ -129,7 +129,7 @@ public final class Cancels
         {
             return RejectReason.ACCOUNT_NOT_OWNED;
         }
-        if (Side.NULL_VAL.value() != command.sideRaw() && Side.NULL_VAL == OrderForm.side(command.sideRaw()))
+        if (Side.NULL_VAL.value() != command.sideRaw() && Side.NULL_VAL == OrderAdapter.side(command.sideRaw()))
         {
             return RejectReason.INVALID_SIDE;
         }
@@ -138,7 +138,8 @@ public final class Cancels
 
     private MassCancel ordersOf(final MassCancelRequestDecoder command, final int participantId)
     {
-        final MassCancel orders = new MassCancel().participant(participantId).side(OrderForm.side(command.sideRaw()));
+        final MassCancel orders =
+            new MassCancel().participant(participantId).side(OrderAdapter.side(command.sideRaw()));
         if (0 != command.accountId())
         {
             orders.account((int)command.accountId());

@@ -37,7 +37,7 @@ public final class CapacityChecks
         {
             return RejectReason.ORDERS_FULL;
         }
-        if (!candidate.form.isPlain && exceedsOldBoundOnWatchedOrders(candidate, owner))
+        if (!candidate.isPlain && exceedsOldBoundOnWatchedOrders(candidate, owner))
         {
             return RejectReason.WATCHED_ORDERS_FULL;
         }
@@ -64,8 +64,7 @@ public final class CapacityChecks
 
     private RejectReason checkShareOfCapacity(final Candidate candidate, final Participant owner)
     {
-        final OrderForm form = candidate.form;
-        final boolean mayAddLevel = candidate.mayStay() && mayAddLevel(candidate, form.isStop(), form.side);
+        final boolean mayAddLevel = candidate.mayStay() && mayAddLevel(candidate, candidate.isStop(), candidate.side);
         return admission.checkOrder(owner, outlastsItsCommand(candidate), mayAddLevel || exitAddsLevel(candidate),
             candidate.rows.needsExposure(), candidate.rows.needsBalance());
     }
@@ -93,29 +92,27 @@ public final class CapacityChecks
 
     private boolean exceedsOldBoundOnWatchedOrders(final Candidate candidate, final Participant owner)
     {
-        return !venue.behaviour().has(Feature.RESERVED_EXITS) && candidate.form.isWatched() &&
+        return !venue.behaviour().has(Feature.RESERVED_EXITS) && candidate.isWatched() &&
             !candidate.instrument.trading().watched().hasRoomFor(owner.participantId());
     }
 
     // The order itself, or the exit that follows it.
     private boolean outlastsItsCommand(final Candidate candidate)
     {
-        return candidate.mayStay() || candidate.form.reservesExit(venue.behaviour());
+        return candidate.mayStay() || candidate.reservesExit(venue.behaviour());
     }
 
     private boolean needsNewLevel(final Candidate candidate)
     {
-        final OrderForm form = candidate.form;
-        final boolean isWatched = !form.isPlain && form.isWatched();
-        return exitAddsLevel(candidate) ||
-            candidate.mayStay() && !canStay(candidate, placeOf(candidate), isWatched, form.side, form.awaitsRise());
+        final boolean isWatched = !candidate.isPlain && candidate.isWatched();
+        return exitAddsLevel(candidate) || candidate.mayStay() &&
+            !canStay(candidate, placeOf(candidate), isWatched, candidate.side, candidate.awaitsRise());
     }
 
     private boolean exitAddsLevel(final Candidate candidate)
     {
-        final OrderForm form = candidate.form;
-        return form.reservesExit(venue.behaviour()) && 0 != form.takeProfitTicks &&
-            !candidate.instrument.book().hasLevel(OpenOrders.opposite(form.side), form.takeProfitTicks);
+        return candidate.reservesExit(venue.behaviour()) && 0 != candidate.takeProfitTicks &&
+            !candidate.instrument.book().hasLevel(OpenOrders.opposite(candidate.side), candidate.takeProfitTicks);
     }
 
     private static boolean mayAddLevel(final Candidate candidate, final boolean isStop, final Side side)
@@ -126,11 +123,11 @@ public final class CapacityChecks
     // Where a new order would stay: among the stops, among the orders for the close, or in the book.
     private static int placeOf(final Candidate candidate)
     {
-        if (candidate.form.isStop())
+        if (candidate.isStop())
         {
             return Orders.PLACE_STOPS;
         }
-        final boolean awaitsClose = TimeInForce.AT_THE_CLOSE == candidate.form.timeInForce &&
+        final boolean awaitsClose = TimeInForce.AT_THE_CLOSE == candidate.timeInForce &&
             TradingPhase.CLOSING_AUCTION != candidate.instrument.trading().phase();
         return awaitsClose ? Orders.PLACE_AT_CLOSE : Orders.PLACE_BOOK;
     }
@@ -143,7 +140,7 @@ public final class CapacityChecks
         return switch (place)
         {
             case Orders.PLACE_STOPS ->
-                isWatched || OpenOrders.canAwaitStop(awaitsRise, candidate.form.stopTicks, instrument);
+                isWatched || OpenOrders.canAwaitStop(awaitsRise, candidate.stopTicks, instrument);
             case Orders.PLACE_AT_CLOSE -> instrument.trading().atClose().canRest(side, 1);
             default -> instrument.book().canRest(side, candidate.priceTicks);
         };

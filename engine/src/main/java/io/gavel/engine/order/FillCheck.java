@@ -189,23 +189,24 @@ final class FillCheck
      * amount, unless the order says that it comes on top.
      *
      * <p>From behaviour 13, an amount that would pay for more than the book has, at its last price, gets one lot more.
-     * That lot, which is noted in the form, can't trade, so the order does not count as filled. An amount that no order
-     * can trade gives more than {@link Limits#ORDER_LOTS_MAX}.
+     * That lot, which is noted in the candidate, can't trade, so the order does not count as filled. An amount that
+     * no order can trade gives more than {@link Limits#ORDER_LOTS_MAX}.
      */
-    int lotsFor(final OrderForm form, final Instrument ofOrder, final int accountId, final int feeRate)
+    int lotsFor(final Candidate candidate, final int feeRate)
     {
+        final Instrument ofOrder = candidate.instrument;
         final Orders orders = venue.orders();
-        final boolean isBuy = Side.BUY == form.side;
-        final int rate = isBuy && !form.isAmountBeforeFee ? feeRate : 0;
+        final boolean isBuy = Side.BUY == candidate.side;
+        final int rate = isBuy && !candidate.isAmountBeforeFee ? feeRate : 0;
         final boolean isStrict = venue.behaviour().has(Feature.STRICT_ORDER_TERMS);
         final int lotsMax = Limits.ORDER_LOTS_MAX + (isStrict ? 1 : 0);
-        long leftMinor = form.amountMinor;
+        long leftMinor = candidate.amountMinor;
         long lotMinor = 0;
         int lots = 0;
-        int resting = ofOrder.book().first(OpenOrders.opposite(form.side));
+        int resting = ofOrder.book().first(OpenOrders.opposite(candidate.side));
         for (int looked = 0; Orders.NIL != resting && looked < Limits.DRY_RUN_MAX; looked++)
         {
-            if (!wouldCancel(form, accountId, resting) && !isBarred(ofOrder, resting))
+            if (!wouldCancel(candidate, resting) && !isBarred(ofOrder, resting))
             {
                 lotMinor = venue.pool().priceTicks(resting) * ofOrder.tickLotMinor();
                 final int open = Math.min(orders.leavesQty(resting), lotsMax - lots);
@@ -223,24 +224,24 @@ final class FillCheck
         {
             return lots;
         }
-        form.hasSpareLot = Orders.NIL == resting;
-        return form.hasSpareLot ? lots + 1 : lotsMax;
+        candidate.hasSpareLot = Orders.NIL == resting;
+        return candidate.hasSpareLot ? lots + 1 : lotsMax;
     }
 
     /** How many of a market buy's lots a balance pays for. Lots that the book lacks cost nothing. */
-    int lotsPaidFor(
-        final OrderForm form, final Instrument ofOrder, final int accountId, final int feeRate, final long balanceMinor)
+    int lotsPaidFor(final Candidate candidate, final int feeRate, final long balanceMinor)
     {
+        final Instrument ofOrder = candidate.instrument;
         long leftMinor = balanceMinor;
         enoughMinor = 0;
         int lots = 0;
         int resting = ofOrder.book().first(Side.SELL);
-        for (int looked = 0; Orders.NIL != resting && lots < form.lots && looked < Limits.DRY_RUN_MAX; looked++)
+        for (int looked = 0; Orders.NIL != resting && lots < candidate.lots && looked < Limits.DRY_RUN_MAX; looked++)
         {
-            if (!wouldCancel(form, accountId, resting) && !isBarred(ofOrder, resting))
+            if (!wouldCancel(candidate, resting) && !isBarred(ofOrder, resting))
             {
                 final long lotMinor = venue.pool().priceTicks(resting) * ofOrder.tickLotMinor();
-                final int wanted = Math.min(venue.orders().leavesQty(resting), (int)form.lots - lots);
+                final int wanted = Math.min(venue.orders().leavesQty(resting), (int)candidate.lots - lots);
                 final long paid = leftMinor / OpenOrders.lotCostMinor(lotMinor, feeRate);
                 if (paid < wanted)
                 {
@@ -253,12 +254,14 @@ final class FillCheck
             }
             resting = ofOrder.book().next(resting);
         }
-        return (int)form.lots;
+        return (int)candidate.lots;
     }
 
-    private boolean wouldCancel(final OrderForm form, final int accountId, final int resting)
+    private boolean wouldCancel(final Candidate candidate, final int resting)
     {
-        return SelfTradePrevention.CANCEL_RESTING == form.prevention && (SelfTradeScope.PARTICIPANT == form.scope ?
+        final int accountId = candidate.rows.accountId;
+        return SelfTradePrevention.CANCEL_RESTING == candidate.prevention &&
+            (SelfTradeScope.PARTICIPANT == candidate.scope ?
             venue.accounts().participantId(accountId) == venue.orders().participantId(resting) :
             accountId == venue.accountId(resting));
     }

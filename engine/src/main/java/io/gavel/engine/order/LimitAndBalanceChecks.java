@@ -37,53 +37,53 @@ final class LimitAndBalanceChecks
 
     RejectReason checkNewOrder(final Candidate candidate)
     {
-        final OrderForm form = candidate.form;
         final Instrument instrument = candidate.instrument;
-        final int lots = form.tradableLots();
+        final int lots = candidate.tradableLots();
         // An order with two limits, of which one cancels the other, must be covered at the higher one.
-        final long heldTicks = Math.max(candidate.priceTicks, form.stopLimitTicks);
-        final long worthMinor = OpenOrders.notionalMinor(instrument, Math.max(heldTicks, form.countedStopTicks), lots);
+        final long heldTicks = Math.max(candidate.priceTicks, candidate.stopLimitTicks);
+        final long worthMinor =
+            OpenOrders.notionalMinor(instrument, Math.max(heldTicks, candidate.countedStopTicks), lots);
         if (worthMinor < 0 || !candidate.rows.hasRoomFor(worthMinor))
         {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
         // Most orders meet none in the book, and need no look at its price.
         final boolean mayCross =
-            0 == candidate.priceTicks || instrument.book().wouldMatch(form.side, candidate.priceTicks);
+            0 == candidate.priceTicks || instrument.book().wouldMatch(candidate.side, candidate.priceTicks);
         final long wholeMinor = mayCross ? Math.max(worthMinor, worthAtOnceMinor(candidate, lots)) : worthMinor;
-        final RejectReason ofLimits = checkLimits(candidate, form.side, lots, wholeMinor, lots, worthMinor);
+        final RejectReason ofLimits = checkLimits(candidate, candidate.side, lots, wholeMinor, lots, worthMinor);
         if (NONE != ofLimits)
         {
             return ofLimits;
         }
         candidate.feeRate = highestFeeRate(candidate);
-        final boolean isPaidFor = Side.SELL == form.side ? hasShares(candidate, lots) :
+        final boolean isPaidFor = Side.SELL == candidate.side ? hasShares(candidate, lots) :
             hasCash(candidate, OpenOrders.neededMinor(instrument, heldTicks, lots, candidate.feeRate));
         if (!isPaidFor)
         {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
-        if (form.isPlain || !form.reservesExit(venue.behaviour()))
+        if (candidate.isPlain || !candidate.reservesExit(venue.behaviour()))
         {
             return NONE;
         }
-        exitReserve.prices(instrument, form.side, form.takeProfitTicks, form.stopLossTicks, form.stopLossLimitTicks);
+        exitReserve.prices(instrument, candidate.side, candidate.takeProfitTicks, candidate.stopLossTicks,
+            candidate.stopLossLimitTicks);
         return checkExit(candidate, 0, lots, worthMinor);
     }
 
     // A sell may get more than its limit, and a market order has none. So the cap counts them at the best price.
     private long worthAtOnceMinor(final Candidate candidate, final int lots)
     {
-        final OrderForm form = candidate.form;
-        final boolean isLimitBuy = Side.BUY == form.side && 0 != candidate.priceTicks;
-        final boolean waits = !form.isPlain && (form.isStop() || form.isForAuction());
+        final boolean isLimitBuy = Side.BUY == candidate.side && 0 != candidate.priceTicks;
+        final boolean waits = !candidate.isPlain && (candidate.isStop() || candidate.isForAuction());
         if (isLimitBuy || waits || !venue.behaviour().has(Feature.ORDER_CAPS))
         {
             return 0;
         }
-        final long worthMinor = worthAtBestPriceMinor(candidate, form.side, lots);
+        final long worthMinor = worthAtBestPriceMinor(candidate, candidate.side, lots);
 
-        return 0 == form.amountMinor ? worthMinor : Math.min(worthMinor, form.amountMinor);
+        return 0 == candidate.amountMinor ? worthMinor : Math.min(worthMinor, candidate.amountMinor);
     }
 
     private static long worthAtBestPriceMinor(final Candidate candidate, final Side side, final int lots)
@@ -95,16 +95,15 @@ final class LimitAndBalanceChecks
     /** What the order binds already is counted already, so only what the replace adds has to fit. */
     RejectReason checkReplace(final Candidate candidate)
     {
-        final OrderForm form = candidate.form;
         final Instrument instrument = candidate.instrument;
         final Order order = candidate.replaced;
-        final int lots = form.tradableLots();
+        final int lots = candidate.tradableLots();
         final int openLots = lots - order.cumQty;
         final int addedLots = openLots - order.boundLots;
         final long heldTicks = order.heldTicks(candidate.priceTicks);
         final long worthMinor = OpenOrders.notionalMinor(instrument, heldTicks, lots);
-        final boolean countsStop = !form.isPlain && venue.orders().countsStop(order.slot);
-        final long countedTicks = countsStop ? Math.max(heldTicks, countedStopTicks(form)) : heldTicks;
+        final boolean countsStop = !candidate.isPlain && venue.orders().countsStop(order.slot);
+        final long countedTicks = countsStop ? Math.max(heldTicks, countedStopTicks(candidate)) : heldTicks;
         final long addedMinor = countedTicks * instrument.tickLotMinor() * openLots - order.boundMinor;
         final boolean overflowsAtStop = countsStop && OpenOrders.notionalMinor(instrument, countedTicks, lots) < 0;
         if (worthMinor < 0 || overflowsAtStop || !candidate.rows.hasRoomFor(addedMinor))
@@ -135,12 +134,12 @@ final class LimitAndBalanceChecks
         {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
-        return form.isPlain ? NONE : checkExitAfterReplace(candidate, addedLots, addedMinor);
+        return candidate.isPlain ? NONE : checkExitAfterReplace(candidate, addedLots, addedMinor);
     }
 
-    private static long countedStopTicks(final OrderForm form)
+    private static long countedStopTicks(final Candidate candidate)
     {
-        return form.countsStop() ? form.countedStopTicks : form.stopTicks;
+        return candidate.countsStop() ? candidate.countedStopTicks : candidate.stopTicks;
     }
 
     // Of a replace that adds nothing: whether it takes something away, and brings the order no nearer to trading.
@@ -153,7 +152,7 @@ final class LimitAndBalanceChecks
         {
             return false;
         }
-        final long stopRise = order.isPlain ? 0 : candidate.form.stopTicks - venue.orders().stopTicks(order.slot);
+        final long stopRise = order.isPlain ? 0 : candidate.stopTicks - venue.orders().stopTicks(order.slot);
 
         return OrderFlags.awaitsRise(order.flags) ? stopRise >= 0 : stopRise <= 0;
     }
@@ -220,7 +219,7 @@ final class LimitAndBalanceChecks
         final Candidate candidate, final int tradedLots, final int addedLots, final long addedMinor)
     {
         final OrderRows rows = candidate.rows;
-        final int lots = candidate.form.tradableLots();
+        final int lots = candidate.tradableLots();
         if (OpenOrders.notionalMinor(candidate.instrument, exitReserve.countedTicks, lots) < 0)
         {
             return RejectReason.NOTIONAL_OVERFLOW;
@@ -263,29 +262,28 @@ final class LimitAndBalanceChecks
         {
             return NONE;
         }
-        final OrderForm form = candidate.form;
         final OrderRows rows = candidate.rows;
         final long cashMinor = ledger.available(rows.quote);
         final int feeClass = candidate.instrument.trading().feeClass;
         final int takerRate = venue.fees().rate(rows.participantId, feeClass, FeeSchedule.TAKER);
-        final int paidLots = fillCheck.lotsPaidFor(form, candidate.instrument, rows.accountId, takerRate, cashMinor);
-        final boolean isCutShort = paidLots < form.lots;
-        final boolean lacksAmount = form.amountMinor > cashMinor;
+        final int paidLots = fillCheck.lotsPaidFor(candidate, takerRate, cashMinor);
+        final boolean isCutShort = paidLots < candidate.lots;
+        final boolean lacksAmount = candidate.amountMinor > cashMinor;
 
-        final boolean mayGetFewerLots = 0 != form.amountMinor && !candidate.mayFetchFunds;
+        final boolean mayGetFewerLots = 0 != candidate.amountMinor && !candidate.mayFetchFunds;
         final boolean isUnpaid = mayGetFewerLots ? 0 == paidLots || lacksAmount : isCutShort;
         final boolean mustFillWhole =
-            TimeInForce.FOK == form.timeInForce && venue.behaviour().has(Feature.STRICT_ORDER_TERMS);
+            TimeInForce.FOK == candidate.timeInForce && venue.behaviour().has(Feature.STRICT_ORDER_TERMS);
         if (isUnpaid || isCutShort && mustFillWhole)
         {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
-        if (form.areFundsRequired && lacksAmount)
+        if (candidate.areFundsRequired && lacksAmount)
         {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
-        form.hasSpareLot &= paidLots == form.lots;
-        form.lots = paidLots;
+        candidate.hasSpareLot &= paidLots == candidate.lots;
+        candidate.lots = paidLots;
         return NONE;
     }
 }

@@ -45,14 +45,14 @@ final class MarketChecks
         {
             return reason;
         }
-        reason = 0 != candidate.form.amountMinor ? findQuantityOfAmount(candidate) : findFirstStopPrice(candidate);
+        reason = 0 != candidate.amountMinor ? findQuantityOfAmount(candidate) : findFirstStopPrice(candidate);
         if (NONE != reason)
         {
             return reason;
         }
-        countStop(candidate, candidate.form.awaitsRise());
+        countStop(candidate, candidate.awaitsRise());
 
-        return checkStopWaits(candidate, candidate.form.awaitsRise());
+        return checkStopWaits(candidate, candidate.awaitsRise());
     }
 
     RejectReason checkReplace(final Candidate candidate)
@@ -67,7 +67,7 @@ final class MarketChecks
         {
             return reason;
         }
-        if (candidate.form.isPlain)
+        if (candidate.isPlain)
         {
             return NONE;
         }
@@ -79,25 +79,24 @@ final class MarketChecks
     // A stop whose price is reached already trades near the last price, so it counts at that if it is higher.
     private void countStop(final Candidate candidate, final boolean awaitsRise)
     {
-        final OrderForm form = candidate.form;
-        if (0 != form.stopTicks && venue.behaviour().has(Feature.STOP_ROOM))
+        if (0 != candidate.stopTicks && venue.behaviour().has(Feature.STOP_ROOM))
         {
-            form.countedStopTicks = Math.max(form.stopTicks, awaitsRise ? candidate.instrument.trading().lastTicks : 0);
+            candidate.countedStopTicks =
+                Math.max(candidate.stopTicks, awaitsRise ? candidate.instrument.trading().lastTicks : 0);
         }
     }
 
     // A trailing stop that neither moves nor grows keeps the price at which it counts.
     private void countStopAfterReplace(final Candidate candidate)
     {
-        final OrderForm form = candidate.form;
         final Order order = candidate.replaced;
         if (!OrderFlags.countsStop(order.flags))
         {
             return;
         }
-        if (form.stopTicks == venue.orders().stopTicks(order.slot) && form.lots <= order.orderQty)
+        if (candidate.stopTicks == venue.orders().stopTicks(order.slot) && candidate.lots <= order.orderQty)
         {
-            form.countedStopTicks = venue.orders().countedStopTicksIfSet(order.slot);
+            candidate.countedStopTicks = venue.orders().countedStopTicksIfSet(order.slot);
         }
         else
         {
@@ -119,14 +118,13 @@ final class MarketChecks
 
     private static RejectReason checkPhase(final Candidate candidate)
     {
-        final OrderForm form = candidate.form;
         final TradingPhase phase = candidate.instrument.trading().phase();
-        if (waitsForAuction(candidate) && form.needsContinuousTrading())
+        if (waitsForAuction(candidate) && candidate.needsContinuousTrading())
         {
             return RejectReason.INVALID_FOR_PHASE;
         }
         final boolean isBeforeOpening = TradingPhase.PRE_OPEN == phase || TradingPhase.OPENING_AUCTION == phase;
-        if (TimeInForce.AT_THE_OPEN == form.timeInForce && !isBeforeOpening)
+        if (TimeInForce.AT_THE_OPEN == candidate.timeInForce && !isBeforeOpening)
         {
             return RejectReason.INVALID_FOR_PHASE;
         }
@@ -135,7 +133,7 @@ final class MarketChecks
 
     private static boolean waitsForAuction(final Candidate candidate)
     {
-        return candidate.instrument.trading().isCollecting() || TimeInForce.AT_THE_CLOSE == candidate.form.timeInForce;
+        return candidate.instrument.trading().isCollecting() || TimeInForce.AT_THE_CLOSE == candidate.timeInForce;
     }
 
     private static RejectReason checkOpen(final Instrument instrument)
@@ -150,32 +148,32 @@ final class MarketChecks
 
     private RejectReason checkPrices(final Candidate candidate)
     {
-        final OrderForm form = candidate.form;
         final Instrument instrument = candidate.instrument;
-        if (isOutsideCollar(instrument, form.takeProfitTicks) || isOutsideCollar(instrument, form.stopLossLimitTicks))
+        if (isOutsideCollar(instrument, candidate.takeProfitTicks) ||
+            isOutsideCollar(instrument, candidate.stopLossLimitTicks))
         {
             return RejectReason.PRICE_OUTSIDE_COLLAR;
         }
-        if (OrdType.STOP == form.ordType)
+        if (OrdType.STOP == candidate.ordType)
         {
             return NONE;
         }
-        if (OrdType.MARKET == form.ordType)
+        if (OrdType.MARKET == candidate.ordType)
         {
             return waitsForAuction(candidate) ? priceAtEdgeOfCollar(candidate) : NONE;
         }
-        if (isOutsideCollar(instrument, candidate.priceTicks) || isOutsideCollar(instrument, form.stopLimitTicks))
+        if (isOutsideCollar(instrument, candidate.priceTicks) || isOutsideCollar(instrument, candidate.stopLimitTicks))
         {
             return RejectReason.PRICE_OUTSIDE_COLLAR;
         }
-        return checkPostOnly(candidate, form.side, form.stopLossTicks);
+        return checkPostOnly(candidate, candidate.side, candidate.stopLossTicks);
     }
 
     // An auction needs a limit of every order, so a market order gets the furthest one that the collar allows.
     private static RejectReason priceAtEdgeOfCollar(final Candidate candidate)
     {
         final Collar collar = candidate.instrument.trading().collar;
-        candidate.priceTicks = Side.BUY == candidate.form.side ? collar.highestTicks() : collar.lowestTicks();
+        candidate.priceTicks = Side.BUY == candidate.side ? collar.highestTicks() : collar.lowestTicks();
         return collar.hasStaticBand() ? NONE : RejectReason.NO_REFERENCE_PRICE;
     }
 
@@ -191,7 +189,7 @@ final class MarketChecks
         {
             return RejectReason.PRICE_OUTSIDE_COLLAR;
         }
-        if (candidate.form.isPlain || candidate.isReduction)
+        if (candidate.isPlain || candidate.isReduction)
         {
             return NONE;
         }
@@ -202,7 +200,7 @@ final class MarketChecks
     // other side's best price.
     private RejectReason checkPostOnly(final Candidate candidate, final Side side, final long stopLossTicks)
     {
-        final PostOnly postOnly = candidate.form.postOnly;
+        final PostOnly postOnly = candidate.postOnly;
         final TradingState trading = candidate.instrument.trading();
         final long oppositeTicks = candidate.instrument.book().bestPriceTicks(OpenOrders.opposite(side));
         if (PostOnly.NONE == postOnly || !trading.isContinuous() || 0 == oppositeTicks)
@@ -218,9 +216,9 @@ final class MarketChecks
         }
         final long movedTicks = isBuy ? oppositeTicks - 1 : oppositeTicks + 1;
         final boolean isValidPrice =
-            OrderForm.isPrice(movedTicks) && !isOutsideCollar(candidate.instrument, movedTicks);
+            FormChecks.isPrice(movedTicks) && !isOutsideCollar(candidate.instrument, movedTicks);
         final boolean reachesStopLoss =
-            venue.behaviour().has(Feature.STRICT_ORDER_TERMS) && !OrderForm.isGain(side, stopLossTicks, movedTicks);
+            venue.behaviour().has(Feature.STRICT_ORDER_TERMS) && !FormChecks.isGain(side, stopLossTicks, movedTicks);
         if (PostOnly.REJECT == postOnly || !isValidPrice || reachesStopLoss)
         {
             return RejectReason.POST_ONLY_WOULD_TRADE;
@@ -232,22 +230,20 @@ final class MarketChecks
     // An order by amount gets as many lots as that amount trades in the book now.
     private RejectReason findQuantityOfAmount(final Candidate candidate)
     {
-        final OrderForm form = candidate.form;
         final int feeClass = candidate.instrument.trading().feeClass;
         final int takerRate = venue.fees().rate(candidate.rows.participantId, feeClass, FeeSchedule.TAKER);
-        form.lots = fillCheck.lotsFor(form, candidate.instrument, candidate.rows.accountId, takerRate);
-        if (0 == form.lots)
+        candidate.lots = fillCheck.lotsFor(candidate, takerRate);
+        if (0 == candidate.lots)
         {
             return RejectReason.AMOUNT_TOO_SMALL;
         }
-        return form.lots > Limits.ORDER_LOTS_MAX ? RejectReason.INVALID_QUANTITY : NONE;
+        return candidate.lots > Limits.ORDER_LOTS_MAX ? RejectReason.INVALID_QUANTITY : NONE;
     }
 
     // A trailing stop without a stop price begins at its distance from the reference price.
     private static RejectReason findFirstStopPrice(final Candidate candidate)
     {
-        final OrderForm form = candidate.form;
-        if (0 == form.trail() || 0 != form.stopTicks)
+        if (0 == candidate.trail() || 0 != candidate.stopTicks)
         {
             return NONE;
         }
@@ -256,16 +252,15 @@ final class MarketChecks
         {
             return RejectReason.NO_REFERENCE_PRICE;
         }
-        form.stopTicks = WatchedOrders.trailed(Side.BUY == form.side, referenceTicks, form.trail());
-        return OrderForm.isPrice(form.stopTicks) ? NONE : RejectReason.INVALID_STOP_PRICE;
+        candidate.stopTicks = WatchedOrders.trailed(Side.BUY == candidate.side, referenceTicks, candidate.trail());
+        return FormChecks.isPrice(candidate.stopTicks) ? NONE : RejectReason.INVALID_STOP_PRICE;
     }
 
     // A sender may ask for a rejection of a stop that would trigger at once.
     private static RejectReason checkStopWaits(final Candidate candidate, final boolean awaitsRise)
     {
-        final OrderForm form = candidate.form;
-        if (form.mustStopWait && 0 != form.stopTicks &&
-            OpenOrders.isReached(awaitsRise, form.stopTicks, candidate.instrument))
+        if (candidate.mustStopWait && 0 != candidate.stopTicks &&
+            OpenOrders.isReached(awaitsRise, candidate.stopTicks, candidate.instrument))
         {
             return RejectReason.STOP_WOULD_TRIGGER;
         }

@@ -36,18 +36,17 @@ final class NewOrders
      */
     Order accept(final Candidate candidate, final Participant owner, final Connection connection, final long clientSeq)
     {
-        final OrderForm form = candidate.form;
         candidate.rows.obtain();
-        order.takeNew(pool.allocate(), owner, candidate.rows, Orders.flags(form));
+        order.takeNew(pool.allocate(), owner, candidate.rows, OrderFlags.of(candidate));
         order.priceTicks = candidate.priceTicks;
-        order.orderQty = (int)form.lots;
+        order.orderQty = (int)candidate.lots;
         order.feeRate = candidate.feeRate;
         order.connection = connection.handle();
         order.clOrdIdWord = candidate.clOrdId.word(0);
         orders.write(order, candidate.clOrdId, venue.eventSeq() + 1, venue.timeNs());
-        if (!form.isPlain)
+        if (!candidate.isPlain)
         {
-            writeRareTerms(form, order.slot);
+            writeRareTerms(candidate, order.slot);
             order.readAgain();
             openOrders.reserveExit(order);
         }
@@ -58,21 +57,22 @@ final class NewOrders
     }
 
     // Emits OrderTerms if the report has no fields for some of them.
-    private void writeRareTerms(final OrderForm form, final int slot)
+    private void writeRareTerms(final Candidate candidate, final int slot)
     {
-        orders.instruct(slot, venue.timeNs(), form.stopTicks, form.trail(), form.stopLimitTicks, form.expireTimeNs,
-            form.isIceberg() ? (int)form.displayLots : 0, (int)form.minLots);
-        orders.countedStopTicks(slot, form.countedStopTicks);
-        orders.parties(slot, form.parties.first, form.parties.second);
-        if (form.isOfBracket())
+        orders.instruct(slot, venue.timeNs(), candidate.stopTicks, candidate.trail(), candidate.stopLimitTicks,
+            candidate.expireTimeNs, candidate.isIceberg() ? (int)candidate.displayLots : 0, (int)candidate.minLots);
+        orders.countedStopTicks(slot, candidate.countedStopTicks);
+        orders.parties(slot, candidate.parties.first, candidate.parties.second);
+        if (candidate.isOfBracket())
         {
-            orders.bracket(slot, form.parentOrderId, form.takeProfitTicks, form.stopLossTicks, form.stopLossLimitTicks);
-            final int reserveFlag = form.reservesExit(venue.behaviour()) ? OrderFlags.RESERVES_EXIT : 0;
+            orders.bracket(slot, candidate.parentOrderId, candidate.takeProfitTicks, candidate.stopLossTicks,
+                candidate.stopLossLimitTicks);
+            final int reserveFlag = candidate.reservesExit(venue.behaviour()) ? OrderFlags.RESERVES_EXIT : 0;
             orders.flags(slot, orders.allFlags(slot) | reserveFlag);
         }
-        if (0 != form.amountMinor || orders.hasMoreTerms(slot))
+        if (0 != candidate.amountMinor || orders.hasMoreTerms(slot))
         {
-            reports.terms(slot, form.amountMinor);
+            reports.terms(slot, candidate.amountMinor);
         }
     }
 
@@ -81,17 +81,17 @@ final class NewOrders
         final Candidate candidate, final Participant owner, final Connection connection, final long clientSeq,
         final RejectReason reason)
     {
-        final OrderForm form = candidate.form;
-        final Parties parties = 0 != form.parties.second && form.parties.areValid(form.side) ? form.parties : null;
+        final Parties parties =
+            0 != candidate.parties.second && candidate.parties.areValid(candidate.side) ? candidate.parties : null;
         reports.rejectedOrder(connection, owner.participantId(), clientSeq, reason, parties)
             .accountId(candidate.accountId)
             .clOrdId(candidate.clOrdId)
-            .priceTicks(form.priceTicks)
-            .orderQtyLots(form.lots)
+            .priceTicks(candidate.askedTicks)
+            .orderQtyLots(candidate.lots)
             .instrumentId(candidate.instrumentId)
-            .side(form.side)
-            .ordType(OrderForm.reported(form.ordType, form.isIfTouched))
-            .timeInForce(form.timeInForce)
-            .stopPriceTicks(form.stopTicks);
+            .side(candidate.side)
+            .ordType(OrderFlags.reportedType(candidate.ordType, candidate.isIfTouched))
+            .timeInForce(candidate.timeInForce)
+            .stopPriceTicks(candidate.stopTicks);
     }
 }

@@ -383,7 +383,7 @@ public final class Order
     /** Side, type and time in force, from the lowest byte up, as a report has them. */
     public int reportedKind()
     {
-        final int ordType = isPlain ? OrderForm.LIMIT_RAW : OrderFlags.ordType(flags).value();
+        final int ordType = isPlain ? OrderFlags.LIMIT_RAW : OrderFlags.ordType(flags).value();
         return 1 + (flags & OrderFlags.IS_SELL) | ordType << 8 | OrderFlags.rawTimeInForce(flags) << 16;
     }
 

@@ -31,13 +31,14 @@ public final class OrderEntry
     private final Matcher matcher;
     private final Admission admission;
     private final ClOrdIdUse idUse;
+    private final OrderAdapter adapter = new OrderAdapter();
+    private final FormChecks form;
     private final PreTradeRisk risk;
     private final MarketChecks market;
     private final LimitAndBalanceChecks limitsAndBalances;
     private final CapacityChecks capacity;
     private final NewOrders newOrders;
     private final Candidate candidate;
-    private final OrderForm form;
     private final OrderNeeds needs;
 
     OrderEntry(
@@ -51,13 +52,13 @@ public final class OrderEntry
         otherClusters = venue.otherClusters();
         admission = new Admission(venue);
         idUse = new ClOrdIdUse(venue, admission);
+        form = new FormChecks(venue);
         risk = new PreTradeRisk(venue);
         market = new MarketChecks(venue, fillCheck);
         limitsAndBalances = new LimitAndBalanceChecks(venue, fillCheck);
         capacity = new CapacityChecks(venue);
         newOrders = new NewOrders(venue, reports, openOrders);
         candidate = Candidate.forNewOrders(venue);
-        form = candidate.form;
         needs = new OrderNeeds(venue, fillCheck, candidate);
     }
 
@@ -81,10 +82,10 @@ public final class OrderEntry
 
         // After this point the order must be accepted.
         idUse.use(owner, candidate.instrument);
-        if (0 != form.reusedOrderId)
+        if (0 != candidate.reusedOrderId)
         {
             // It takes the client order id of an ended order, which it may do only once.
-            idUse.usePair(owner, candidate.clOrdId, form.reusedOrderId);
+            idUse.usePair(owner, candidate.clOrdId, candidate.reusedOrderId);
         }
         final Order order = newOrders.accept(candidate, owner, connection, command.clientSeq());
         answer.set(order.orderId, venue.eventSeq(), NONE);
@@ -93,13 +94,12 @@ public final class OrderEntry
 
     private void decode(final InboundMessage command, final Participant owner, final Connection connection)
     {
-        form.decode(command);
+        adapter.decodeNewOrder(command, candidate);
         command.readClOrdId(command.blockLength(), owner.hashSalt(), candidate.clOrdId);
         candidate.accountId = command.field(NewOrderSingleDecoder.accountIdEncodingOffset());
         candidate.instrumentId = (int)command.field(NewOrderSingleDecoder.instrumentIdEncodingOffset());
         candidate.instrument = venue.instruments().get(candidate.instrumentId);
-        candidate.priceTicks = form.priceTicks;
-        candidate.mayFetchFunds = !form.isPlain && otherClusters.mayFetchFunds(command, connection);
+        candidate.mayFetchFunds = !candidate.isPlain && otherClusters.mayFetchFunds(command, connection);
         if (null != candidate.instrument && accounts.exists(candidate.accountId))
         {
             candidate.findRows(owner);
@@ -142,7 +142,7 @@ public final class OrderEntry
         {
             return RejectReason.INVALID_CL_ORD_ID;
         }
-        RejectReason reason = idUse.check(owner, candidate.clOrdId, form.reusedOrderId);
+        RejectReason reason = idUse.check(owner, candidate.clOrdId, candidate.reusedOrderId);
         if (NONE != reason)
         {
             return reason;
@@ -166,19 +166,20 @@ public final class OrderEntry
             return accounts.exists(candidate.accountId) ? RejectReason.ACCOUNT_NOT_OWNED : RejectReason.UNKNOWN_ACCOUNT;
         }
         // A plain order has no further terms, and decoding has found its price and quantity valid.
-        reason = form.isPlain ? NONE : checkRareTerms();
+        reason = candidate.isPlain ? NONE : checkRareTerms();
         if (NONE != reason)
         {
             return reason;
         }
 
-        reason = risk.checkStanding((int)candidate.accountId, owner, connection.participantId(), form.parties.second);
+        reason = risk.checkStanding(
+            (int)candidate.accountId, owner, connection.participantId(), candidate.parties.second);
         if (NONE != reason)
         {
             return reason;
         }
         // In continuous trading, the collar is the only rule of the market that can apply to a plain order.
-        reason = form.isPlain && instrument.trading().isContinuous() ?
+        reason = candidate.isPlain && instrument.trading().isContinuous() ?
             MarketChecks.checkCollar(instrument, candidate.priceTicks) : checkAgainstMarket();
         if (NONE != reason)
         {
@@ -203,15 +204,15 @@ public final class OrderEntry
         {
             return RejectReason.CORPORATE_ACTION_MISSED;
         }
-        return form.check(venue.timeNs(), venue.behaviour().has(Feature.STRICT_ORDER_TERMS));
+        return form.checkNewOrder(candidate);
     }
 
     // An order may name the id that its sender expects for the next corporate action, so that it does not trade at a
     // price from before a split. A negative id also means the actions that an asset has had on other clusters.
     private boolean hasMissedCorporateAction()
     {
-        final boolean countsOtherClusters = form.nextActionId < 0 && venue.behaviour().has(Feature.WHOLE_MOVES);
-        final long nextId = countsOtherClusters ? -form.nextActionId : form.nextActionId;
+        final boolean countsOtherClusters = candidate.nextActionId < 0 && venue.behaviour().has(Feature.WHOLE_MOVES);
+        final long nextId = countsOtherClusters ? -candidate.nextActionId : candidate.nextActionId;
         if (0 == nextId)
         {
             return false;
@@ -237,7 +238,8 @@ public final class OrderEntry
             return reason;
         }
         // A market buy usually just stops where its cash ends. One whose sender could bring more cash is asked first.
-        return form.areFundsRequired || candidate.mayFetchFunds ? limitsAndBalances.checkMarketBuy(candidate) : NONE;
+        return candidate.areFundsRequired || candidate.mayFetchFunds ?
+            limitsAndBalances.checkMarketBuy(candidate) : NONE;
     }
 
     private void reject(

@@ -10,6 +10,9 @@ import io.gavel.schema.TimeInForce;
 /** An order's side, type, instructions and place, as the bits of one int. Snapshots store them so. */
 final class OrderFlags
 {
+    /** The type LIMIT as a command and a report have it. */
+    static final int LIMIT_RAW = OrdType.LIMIT.value();
+
     static final int IS_SELL = 1;
     static final int TRIGGERED = 1 << 10;
     static final int ICEBERG = 1 << 17;
@@ -66,14 +69,14 @@ final class OrderFlags
     }
 
     /** Of an order that is in no book yet. */
-    static int of(final OrderForm form)
+    static int of(final Candidate candidate)
     {
-        final int flags = form.side.ordinal() | form.timeInForce.value() << TIF_SHIFT;
-        return form.isPlain ? flags | LIMIT :
-            instructed(flags, form) | form.ordType.value() << TYPE_SHIFT | (form.isIfTouched ? IF_TOUCHED : 0) |
-            (form.isIceberg() ? ICEBERG : 0) | (form.isWatched() ? WATCHED : 0) |
-            (form.isReservedExit || form.countsStop() ? COUNTS_STOP : 0) |
-            (form.hasSpareLot ? SPARE_LOT : 0);
+        final int flags = candidate.side.ordinal() | candidate.timeInForce.value() << TIF_SHIFT;
+        return candidate.isPlain ? flags | LIMIT : instructed(flags, candidate) |
+            candidate.ordType.value() << TYPE_SHIFT | (candidate.isIfTouched ? IF_TOUCHED : 0) |
+            (candidate.isIceberg() ? ICEBERG : 0) | (candidate.isWatched() ? WATCHED : 0) |
+            (candidate.isReservedExit || candidate.countsStop() ? COUNTS_STOP : 0) |
+            (candidate.hasSpareLot ? SPARE_LOT : 0);
     }
 
     static int spareLots(final int flags)
@@ -87,11 +90,11 @@ final class OrderFlags
     }
 
     /** With the post-only and the self-trade prevention of a command. */
-    static int instructed(final int flags, final OrderForm form)
+    static int instructed(final int flags, final Candidate candidate)
     {
-        return flags & ~(STP_MASK | SCOPE_PARTICIPANT | POST_ONLY_MASK) | form.prevention.value() << STP_SHIFT |
-            form.postOnly.value() << POST_ONLY_SHIFT |
-            (SelfTradeScope.PARTICIPANT == form.scope ? SCOPE_PARTICIPANT : 0);
+        return flags & ~(STP_MASK | SCOPE_PARTICIPANT | POST_ONLY_MASK) | candidate.prevention.value() << STP_SHIFT |
+            candidate.postOnly.value() << POST_ONLY_SHIFT |
+            (SelfTradeScope.PARTICIPANT == candidate.scope ? SCOPE_PARTICIPANT : 0);
     }
 
     /** With another type, which may take liquidity. */
@@ -171,7 +174,17 @@ final class OrderFlags
 
     static OrdType ordType(final int flags)
     {
-        return OrderForm.reported(Orders.TYPES[(flags & TYPE_MASK) >> TYPE_SHIFT], 0 != (flags & IF_TOUCHED));
+        return reportedType(Orders.TYPES[(flags & TYPE_MASK) >> TYPE_SHIFT], 0 != (flags & IF_TOUCHED));
+    }
+
+    /** The type by which reports name an order. */
+    static OrdType reportedType(final OrdType type, final boolean isIfTouched)
+    {
+        if (!isIfTouched)
+        {
+            return type;
+        }
+        return OrdType.STOP == type ? OrdType.MARKET_IF_TOUCHED : OrdType.LIMIT_IF_TOUCHED;
     }
 
     static boolean awaitsRise(final int flags)

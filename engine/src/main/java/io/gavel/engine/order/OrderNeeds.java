@@ -38,41 +38,40 @@ public final class OrderNeeds
     /** Fills the fields. The candidate's checks must have come as far as its limits or its balance. */
     public void estimate()
     {
-        final OrderForm form = candidate.form;
         final Instrument instrument = candidate.instrument;
-        final int feeRate =
-            form.isPlain ? 0 : venue.fees().highestRate(candidate.rows.participantId, instrument.trading().feeClass);
+        final int feeRate = candidate.isPlain ?
+            0 : venue.fees().highestRate(candidate.rows.participantId, instrument.trading().feeClass);
         baseMinor = candidate.neededBaseMinor;
         cashMinor = candidate.neededCashMinor;
         laterMinor = cashAtTriggerMinor(feeRate);
         takesPart = false;
         if (!candidate.isNew())
         {
-            growsPosition = candidate.replaced.isBuy() && form.lots > candidate.replaced.orderQty;
+            growsPosition = candidate.replaced.isBuy() && candidate.lots > candidate.replaced.orderQty;
             return;
         }
-        growsPosition = Side.BUY == form.side;
+        growsPosition = Side.BUY == candidate.side;
         if (candidate.isMarketBuyWithoutLimit())
         {
             estimateMarketBuy(feeRate);
         }
-        else if (OrdType.MARKET == form.ordType && 0 == candidate.priceTicks)
+        else if (OrdType.MARKET == candidate.ordType && 0 == candidate.priceTicks)
         {
             // A sell without a limit trades only as much as it can buy back at its exit's limit.
-            final boolean hasExitLimit = 0 != form.takeProfitTicks || 0 != form.stopLossLimitTicks;
+            final boolean hasExitLimit = 0 != candidate.takeProfitTicks || 0 != candidate.stopLossLimitTicks;
             takesPart = hasExitLimit && venue.behaviour().has(Feature.GATHERED_CASH);
         }
     }
 
     private long cashAtTriggerMinor(final int feeRate)
     {
-        final long stopTicks = candidate.isNew() ? candidate.form.unheldBuyTicks() : unheldBuyTicksAfterReplace();
+        final long stopTicks = candidate.isNew() ? candidate.unheldBuyTicks() : unheldBuyTicksAfterReplace();
         if (0 == stopTicks)
         {
             return 0;
         }
         final Instrument instrument = candidate.instrument;
-        final long lots = candidate.form.lots;
+        final long lots = candidate.lots;
         final long costMinor = StopFunds.costMinor(instrument, stopTicks, lots, feeRate);
         return Math.max(0, costMinor - instrument.notionalMinor(candidate.priceTicks, lots));
     }
@@ -81,16 +80,17 @@ public final class OrderNeeds
     private long unheldBuyTicksAfterReplace()
     {
         final long beforeTicks = StopFunds.stopTicks(venue.orders(), candidate.replaced.slot);
-        return candidate.replaced.isBuy() && 0 != beforeTicks ? candidate.form.stopTicks : beforeTicks;
+        return candidate.replaced.isBuy() && 0 != beforeTicks ? candidate.stopTicks : beforeTicks;
     }
 
     private void estimateMarketBuy(final int feeRate)
     {
-        final OrderForm form = candidate.form;
         final int paidLots =
-            fillCheck.lotsPaidFor(form, candidate.instrument, candidate.rows.accountId, feeRate, Ledger.TOTAL_MAX);
+            fillCheck.lotsPaidFor(candidate, feeRate, Ledger.TOTAL_MAX);
         baseMinor = 0;
-        cashMinor = paidLots < form.lots ? Ledger.TOTAL_MAX : Math.max(fillCheck.enoughMinor, form.amountMinor);
-        takesPart = 0 != form.amountMinor || !form.areFundsRequired && TimeInForce.FOK != form.timeInForce;
+        cashMinor = paidLots < candidate.lots ?
+            Ledger.TOTAL_MAX : Math.max(fillCheck.enoughMinor, candidate.amountMinor);
+        takesPart =
+            0 != candidate.amountMinor || !candidate.areFundsRequired && TimeInForce.FOK != candidate.timeInForce;
     }
 }

@@ -130,7 +130,7 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
     }
 
     /**
-     * Begins the record of an order, with flags of {@link #flags(OrderForm)}, or as a snapshot has them.
+     * Begins the record of an order, with flags of {@link OrderFlags#of}, or as a snapshot has them.
      *
      * @param participantId whose it is.
      * @param connection    handle of the one that entered it: the owner's, or a gateway's.
@@ -315,16 +315,10 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         record[at + PARTICIPANT_EXPOSURE] = rows.participantExposure;
     }
 
-    /** The flags of an order that is in no book yet. */
-    static int flags(final OrderForm form)
-    {
-        return OrderFlags.of(form);
-    }
-
     /** Takes post-only and self-trade prevention from a replace. */
-    void instructions(final int slot, final OrderForm form)
+    void instructions(final int slot, final Candidate candidate)
     {
-        flags(slot, OrderFlags.instructed(allFlags(slot), form));
+        flags(slot, OrderFlags.instructed(allFlags(slot), candidate));
     }
 
     public void fill(final int slot, final int lots)

@@ -4,7 +4,6 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.book.OrderPool;
-import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.risk.Exposures;
 
@@ -40,20 +39,19 @@ final class ReadAhead
      * What a new order needs. Its side and price may be any. The rows are guessed, as a search would have the processor
      * guess a branch, and go back where that is wrong.
      */
-    void newOrder(
-        final int accountId, final int participantId, final int instrumentId, final OrderForm form,
-        final ClOrdId clOrdId)
+    void newOrder(final Candidate candidate, final int participantId)
     {
+        final int instrumentId = candidate.instrumentId;
         final Exposures ofAccounts = venue.accountExposures();
         final Exposures ofParticipants = venue.participantExposures();
         final Ledger ledger = venue.accounts().balances();
-        final Instrument instrument = venue.instruments().get(instrumentId);
-        final int row = ofAccounts.likelyRow(accountId, instrumentId);
+        final Instrument instrument = candidate.instrument;
+        final int row = ofAccounts.likelyRow((int)candidate.accountId, instrumentId);
         final long rest = ofParticipants.readAhead(ofParticipants.likelyRow(participantId, instrumentId)) ^
-            venue.orders().readAhead(clOrdId) ^ ofAccounts.readAhead(row) ^ instrument.trading().feeClass;
+            venue.orders().readAhead(candidate.clOrdId) ^ ofAccounts.readAhead(row) ^ instrument.trading().feeClass;
         final long balances = ofAccounts.balances(row);
         sum = rest ^ ledger.readAhead((int)balances) ^ ledger.readPositionAhead((int)(balances >>> Integer.SIZE)) ^
-            instrument.book().readAhead(form.side, form.priceTicks);
+            instrument.book().readAhead(candidate.side, candidate.priceTicks);
     }
 
     /** What an order needs to be cancelled, or to take another price where that is not 0. */

@@ -37,7 +37,7 @@ public final class Refusals
         if (RejectReason.NONE == reason)
         {
             events.begin(new OrderRefusedEncoder()).participantId(participantId).senderId(connection.participantId())
-                .side(OrderForm.side(command.sideRaw())).clOrdId(command.clOrdId()).symbol(command.symbol())
+                .side(OrderAdapter.side(command.sideRaw())).clOrdId(command.clOrdId()).symbol(command.symbol())
                 .price(command.price()).quantity(command.quantity()).reason(command.reason());
         }
     }

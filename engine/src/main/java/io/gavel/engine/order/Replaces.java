@@ -31,6 +31,8 @@ public final class Replaces
     private final Matcher matcher;
     private final Admission admission;
     private final ClOrdIdUse idUse;
+    private final OrderAdapter adapter = new OrderAdapter();
+    private final FormChecks form;
     private final PreTradeRisk risk;
     private final MarketChecks market;
     private final LimitAndBalanceChecks limitsAndBalances;
@@ -38,7 +40,6 @@ public final class Replaces
     private final OrderFinder finder;
     private final Order order;
     private final Candidate candidate;
-    private final OrderForm form;
     private final OrderNeeds needs;
     private final ClOrdId origClOrdId = new ClOrdId();
     // Empty if the order is to keep its id.
@@ -56,6 +57,7 @@ public final class Replaces
         otherClusters = venue.otherClusters();
         admission = new Admission(venue);
         idUse = new ClOrdIdUse(venue, admission);
+        form = new FormChecks(venue);
         risk = new PreTradeRisk(venue);
         market = new MarketChecks(venue, fillCheck);
         limitsAndBalances = new LimitAndBalanceChecks(venue, fillCheck);
@@ -63,7 +65,6 @@ public final class Replaces
         finder = new OrderFinder(venue);
         order = finder.order;
         candidate = Candidate.forReplacesOf(venue, order);
-        form = candidate.form;
         newClOrdId = candidate.clOrdId;
         needs = new OrderNeeds(venue, fillCheck, candidate);
     }
@@ -147,13 +148,13 @@ public final class Replaces
         {
             return reason;
         }
-        reason = form.amend(command, venue, order);
+        adapter.decodeReplace(command, orders, candidate);
+        reason = candidate.isPlain ? NONE : form.checkReplace(command, candidate);
         if (NONE != reason)
         {
             return reason;
         }
         candidate.instrument = order.instrument;
-        candidate.priceTicks = form.priceTicks;
         if (endsOrder())
         {
             // That is allowed whenever a cancel is.
@@ -161,7 +162,7 @@ public final class Replaces
             candidate.feeRate = order.feeRate;
             return NONE;
         }
-        final boolean lowersOnlyQuantity = form.lowersOnlyQuantity(orders, order);
+        final boolean lowersOnlyQuantity = candidate.lowersOnlyQuantity(orders);
         if (lowersOnlyQuantity && venue.behaviour().has(Feature.FREE_REDUCTIONS))
         {
             // So is this, as it cancels a part.
@@ -173,7 +174,7 @@ public final class Replaces
         // Under older rules, a waiting stop is entered anew by any replace.
         candidate.isReduction = lowersOnlyQuantity && Orders.PLACE_STOPS != order.place();
         order.rows(candidate.rows);
-        final long parties = lowersOnlyQuantity ? PreTradeRisk.ANY_PARTIES : form.parties.second;
+        final long parties = lowersOnlyQuantity ? PreTradeRisk.ANY_PARTIES : candidate.parties.second;
         reason = risk.checkStanding(order.accountId, owner, connection.participantId(), parties);
         if (NONE != reason)
         {
@@ -225,7 +226,7 @@ public final class Replaces
     // Whether the new quantity is what has traded already.
     private boolean endsOrder()
     {
-        return form.lots == order.cumQty;
+        return candidate.lots == order.cumQty;
     }
 
     private void reportRejection(
@@ -292,18 +293,18 @@ public final class Replaces
             orders.rename(order.slot, newClOrdId);
             order.clOrdIdWord = newClOrdId.word(0);
         }
-        if (!form.isPlain)
+        if (!candidate.isPlain)
         {
             // This comes first, as a stop counts against the limits at its stop price.
             writeStop(order.slot);
         }
         final long tradedMinor = order.tradedMinor();
-        openOrders.changeTerms(order, candidate.priceTicks, (int)form.lots, candidate.feeRate);
+        openOrders.changeTerms(order, candidate.priceTicks, (int)candidate.lots, candidate.feeRate);
         if (0 != tradedMinor)
         {
             order.noteTraded(tradedMinor);
         }
-        if (!form.isPlain)
+        if (!candidate.isPlain)
         {
             writeRareTerms(order.slot);
         }
@@ -311,16 +312,16 @@ public final class Replaces
 
     private void writeStop(final int slot)
     {
-        orders.stopTicks(slot, form.stopTicks);
-        if (form.countsStop())
+        orders.stopTicks(slot, candidate.stopTicks);
+        if (candidate.countsStop())
         {
-            orders.countedStopTicks(slot, form.countedStopTicks);
+            orders.countedStopTicks(slot, candidate.countedStopTicks);
         }
         if (!orders.isStop(slot) || orders.isTriggered(slot))
         {
             return;
         }
-        orders.minQty(slot, Math.min(orders.minQty(slot), (int)form.lots));
+        orders.minQty(slot, Math.min(orders.minQty(slot), (int)candidate.lots));
         if (!candidate.isReduction && venue.behaviour().has(Feature.STOP_TURNS))
         {
             orders.turnSeq(slot, venue.eventSeq() + 1);
@@ -330,10 +331,10 @@ public final class Replaces
     // Emits OrderTerms if the report has no fields for some of them.
     private void writeRareTerms(final int slot)
     {
-        orders.displayQty(slot, (int)form.displayLots);
-        orders.instructions(slot, form);
-        orders.parties(slot, form.parties.first, form.parties.second);
-        openOrders.expireAt(slot, form.expireTimeNs);
+        orders.displayQty(slot, (int)candidate.displayLots);
+        orders.instructions(slot, candidate);
+        orders.parties(slot, candidate.parties.first, candidate.parties.second);
+        openOrders.expireAt(slot, candidate.expireTimeNs);
         order.readAgain();
         if (orders.hasMoreTerms(slot))
         {

@@ -5,7 +5,6 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.order.Candidate;
 import io.gavel.engine.order.MassCancel;
-import io.gavel.engine.order.OrderForm;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.session.InboundMessage;
@@ -110,8 +109,8 @@ final class WaitingOrders
             // A first try may have waited behind its sender's own mass cancel, which then came before it.
             final boolean isOwnEarlierOne =
                 FundsCodes.FIRST_TRY == command.attempt() && CancelReason.MASS_CANCEL == each.reason;
-            if (!isOwnEarlierOne && ends(each.reason, order.form) && each.matches(venue, rows.participantId,
-                connection.handle(), rows.accountId, rows.instrument.instrumentId(), order.form.side()))
+            if (!isOwnEarlierOne && ends(each.reason, order) && each.matches(venue, rows.participantId,
+                connection.handle(), rows.accountId, rows.instrument.instrumentId(), order.side()))
             {
                 return true;
             }
@@ -122,8 +121,8 @@ final class WaitingOrders
     private static boolean wasEndedWithAuction(final long sinceSeq, final Candidate order)
     {
         final TradingState state = order.rows.instrument.trading();
-        return state.auctionEndSeq > sinceSeq && ends(CancelReason.MARKET_REMAINDER, order.form) ||
-            state.closeEndSeq > sinceSeq && ends(CancelReason.AUCTION_ENDED, order.form);
+        return state.auctionEndSeq > sinceSeq && ends(CancelReason.MARKET_REMAINDER, order) ||
+            state.closeEndSeq > sinceSeq && ends(CancelReason.AUCTION_ENDED, order);
     }
 
     private boolean wasEndedWithDay(final InboundMessage command, final Candidate order)
@@ -131,17 +130,18 @@ final class WaitingOrders
         // A first try names the last event before it, and a later try its own first rejection.
         final long sinceSeq = command.waitsSinceSeq();
         final long entrySeq = FundsCodes.FIRST_TRY == command.attempt() ? sinceSeq + 1 : sinceSeq;
-        return entrySeq <= order.rows.instrument.trading().dayEndSeq && order.form.endsWithDay() &&
+        return entrySeq <= order.rows.instrument.trading().dayEndSeq && order.endsWithDay() &&
             venue.behaviour().has(Feature.OVERTAKEN_ORDERS);
     }
 
     // Whether a cause ends an order of this kind. The end of an auction leaves those that may rest.
-    private static boolean ends(final CancelReason cause, final OrderForm form)
+    private static boolean ends(final CancelReason cause, final Candidate candidate)
     {
         return switch (cause)
         {
-            case AUCTION_ENDED -> form.isForClose();
-            case MARKET_REMAINDER -> !form.isForClose() && !form.isStop() && (form.isMarket() || form.isForAuction());
+            case AUCTION_ENDED -> candidate.isForClose();
+            case MARKET_REMAINDER ->
+                !candidate.isForClose() && !candidate.isStop() && (candidate.isMarket() || candidate.isForAuction());
             default -> true;
         };
     }

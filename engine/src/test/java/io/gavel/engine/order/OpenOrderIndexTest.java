@@ -5,11 +5,6 @@ import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.id.Ids;
 import io.gavel.engine.rule.InvariantViolation;
 import io.gavel.engine.rule.Limits;
-import io.gavel.schema.OrdType;
-import io.gavel.schema.PostOnly;
-import io.gavel.schema.SelfTradePrevention;
-import io.gavel.schema.Side;
-import io.gavel.schema.TimeInForce;
 import org.junit.jupiter.api.Test;
 
 import java.util.HashMap;
@@ -21,16 +16,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 class OpenOrderIndexTest
 {
-    private static final OrderForm FORM = new OrderForm();
-
-    static
-    {
-        FORM.side = Side.BUY;
-        FORM.ordType = OrdType.LIMIT;
-        FORM.timeInForce = TimeInForce.GTC;
-        FORM.prevention = SelfTradePrevention.NONE;
-        FORM.postOnly = PostOnly.NONE;
-    }
+    // The index looks at none of an order's flags.
+    private static final int NO_FLAGS = 0;
 
     private final Orders orders = new Orders(new Ids(0));
 
@@ -87,6 +74,6 @@ class OpenOrderIndexTest
     private void begin(final int slot, final int participantId, final long number)
     {
         orders.begin(slot, id(participantId, number), participantId,
-            participantId * Limits.CONNECTIONS_PER_PARTICIPANT_MAX, 1, Orders.flags(FORM), slot);
+            participantId * Limits.CONNECTIONS_PER_PARTICIPANT_MAX, 1, NO_FLAGS, slot);
     }
 }
