@@ -48,15 +48,7 @@ class LostVotesTest
         assertDoesNotFollow(leader);
 
         third.answer(question, TERM_ID);
-        awaitFollows(leader, true);
-    }
-
-    @Test
-    void shouldFollowALeaderOfAnOlderBuildWhichCannotBeConfirmed()
-    {
-        startWithoutVotes();
-
-        awaitFollows(played.get(0), false);
+        awaitFollows(leader);
     }
 
     @Test
@@ -125,18 +117,18 @@ class LostVotesTest
     {
         for (int i = 0; i < CANVASSES; i++)
         {
-            leader.announceOffice(TERM_ID, true);
+            leader.announceOffice(TERM_ID);
             leader.skipMessages();
             leader.awaitCanvass();
         }
         assertEquals("CANVASS", cluster.statusText(0, "electionState"));
     }
 
-    private void awaitFollows(final PlayedMember leader, final boolean doesConfirm)
+    private void awaitFollows(final PlayedMember leader)
     {
         await().until(() ->
         {
-            leader.announceOffice(TERM_ID, doesConfirm);
+            leader.announceOffice(TERM_ID);
             return cluster.statusText(0, "electionState").startsWith("FOLLOWER_CATCHUP");
         });
     }

@@ -35,9 +35,7 @@ final class PlayedMember implements AutoCloseable
 {
     private static final String UDP = "aeron:udp?term-length=64k|endpoint=";
     private static final int STREAM_ID = ConsensusModule.Configuration.consensusStreamId();
-    private static final int STORES_TERMS = 0x40;
     private static final int LOST_VOTES = 0x20;
-    private static final int LEADER_CONFIRMS = 1 << 24;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -61,7 +59,7 @@ final class PlayedMember implements AutoCloseable
     {
         send(new CanvassPositionEncoder().wrapAndApplyHeader(buffer, 0, header).logLeadershipTermId(logTermId)
             .logPosition(logPosition).leadershipTermId(logTermId).followerMemberId(id)
-            .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION | STORES_TERMS).limit());
+            .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION).limit());
     }
 
     /** As a blank member, which wants to know the terms that the others have voted in. */
@@ -88,12 +86,12 @@ final class PlayedMember implements AutoCloseable
     }
 
     /** To a blank member, as a leader in office whose term has the whole log. */
-    void announceOffice(final long termId, final boolean doesConfirm)
+    void announceOffice(final long termId)
     {
         send(new NewLeadershipTermEncoder().wrapAndApplyHeader(buffer, 0, header).logLeadershipTermId(-1)
             .nextLeadershipTermId(termId).nextTermBaseLogPosition(0).nextLogPosition(-1).leadershipTermId(termId)
             .termBaseLogPosition(0).logPosition(640).leaderRecordingId(0).timestamp(0).leaderMemberId(id)
-            .logSessionId(1).appVersion(TestCluster.BUILD.appVersion() | (doesConfirm ? LEADER_CONFIRMS : 0))
+            .logSessionId(1).appVersion(TestCluster.BUILD.appVersion())
             .isStartup(BooleanType.FALSE).commitPosition(0).limit());
     }
 

@@ -6,10 +6,8 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.codecs.BooleanType;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.VoteEncoder;
-import io.aeron.cluster.service.Cluster;
 import java.security.SecureRandom;
 import java.util.function.Consumer;
-import org.agrona.collections.IntHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -17,8 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * that has lost its votes, with a number in the field that Aeron does not read. The answer is a vote for no candidate,
  * which Aeron ignores.
  *
- * <p>A build before 0.5.0 gives no answer. Its leader is followed without any, and its followers are answered for by
- * their leader. The static methods are for Aeron's changed classes, and find their module by its thread.
+ * <p>The static methods are for Aeron's changed classes, and find their module by its thread.
  */
 public final class ConfirmationHooks
 {
@@ -31,7 +28,6 @@ public final class ConfirmationHooks
     private final DoubtedLogs doubts;
     private final Confirmations confirmations;
     private final Consumer<String> tell;
-    private final IntHashSet olderBuilds = new IntHashSet();
     private int refusals;
 
     private ConfirmationHooks(final ConsensusModule.Context module, final DoubtedLogs doubts,
@@ -59,8 +55,6 @@ public final class ConfirmationHooks
             .call(ConfirmationHooks.class, "onCanvass"));
         agent.atStart("onVote", (code) -> code
             .load("candidateId", "voterId", "logPosition", "candidateTermId").call(ConfirmationHooks.class, "onVote"));
-        agent.atStart("onNewLeadershipTerm",
-            (code) -> code.load("this", "leaderId", "appVersion").call(ConfirmationHooks.class, "onAnnouncement"));
     }
 
     /** What a canvass carries in place of the member's term. */
@@ -74,7 +68,7 @@ public final class ConfirmationHooks
     static boolean isConfirmed(final int leaderId, final long termId)
     {
         final ConfirmationHooks hooks = OF_THREAD.get();
-        if (null == hooks || hooks.olderBuilds.contains(leaderId) || hooks.confirmations.confirm(termId))
+        if (null == hooks || hooks.confirmations.confirm(termId))
         {
             return true;
         }
@@ -84,16 +78,6 @@ public final class ConfirmationHooks
                 "that leader, because a blank or rebuilt node does not know whom it has voted for: start them");
         }
         return false;
-    }
-
-    /** Before Aeron takes a leader's announcement. */
-    public static void onAnnouncement(final Object running, final int leaderId, final int appVersion)
-    {
-        final ConfirmationHooks hooks = OF_THREAD.get();
-        if (null != hooks && null != ClusterMember.findMember(new AgentFields(running).members(), leaderId))
-        {
-            hooks.noteBuild(leaderId, MemberMessages.has(appVersion, MemberMessages.LEADER_CONFIRMS));
-        }
     }
 
     /** Before Aeron takes a vote. */
@@ -112,26 +96,9 @@ public final class ConfirmationHooks
         final ConfirmationHooks hooks = OF_THREAD.get();
         final AgentFields agent = new AgentFields(running);
         final ClusterMember asker = ClusterMember.findMember(agent.members(), memberId);
-        if (null == hooks || null == asker)
-        {
-            return;
-        }
-        hooks.noteBuild(memberId, MemberMessages.has(flags, MemberMessages.CONFIRMS));
-        if (MemberMessages.has(flags, MemberMessages.LOST_VOTES))
+        if (null != hooks && null != asker && MemberMessages.has(flags, MemberMessages.LOST_VOTES))
         {
             hooks.answer(agent, asker, question);
-        }
-    }
-
-    private void noteBuild(final int memberId, final boolean doesConfirm)
-    {
-        if (doesConfirm)
-        {
-            olderBuilds.remove(memberId);
-        }
-        else
-        {
-            olderBuilds.add(memberId);
         }
     }
 
@@ -151,24 +118,6 @@ public final class ConfirmationHooks
         }
         // A member that leads or follows has supported nobody in a newer term, even if it has voted against somebody.
         send(asker, question, module.clusterMemberId(), agent.termId());
-        if (Cluster.Role.LEADER == agent.role())
-        {
-            answerForOlderBuilds(agent, asker, question);
-        }
-    }
-
-    private void answerForOlderBuilds(final AgentFields agent, final ClusterMember asker, final long question)
-    {
-        final long heardSinceNs = module.clusterClock().timeNanos() - module.leaderHeartbeatTimeoutNs();
-        for (final ClusterMember member : agent.members())
-        {
-            final boolean isFollowing =
-                member.leadershipTermId() == agent.termId() && member.timeOfLastAppendPositionNs() > heardSinceNs;
-            if (member != asker && olderBuilds.contains(member.id()) && isFollowing)
-            {
-                send(asker, question, member.id(), agent.termId());
-            }
-        }
     }
 
     private static void send(final ClusterMember asker, final long question, final int memberId, final long termId)

@@ -37,8 +37,7 @@ final class FollowerRules
 
     int canvassFlags()
     {
-        return MemberMessages.STORES_TERMS | MemberMessages.COMPARES_FIRST_ENTRIES |
-            (isAskingForEpoch ? MemberMessages.ASKS_FOR_EPOCH : 0);
+        return isAskingForEpoch ? MemberMessages.ASKS_FOR_EPOCH : 0;
     }
 
     LaterEpoch laterEpoch()

@@ -12,6 +12,6 @@ public enum LaterEpoch
     /** None has begun. */
     NONE,
 
-    /** The leader runs an older build, or has deleted that part of its log. */
+    /** The leader has deleted that part of its log. */
     UNKNOWN
 }

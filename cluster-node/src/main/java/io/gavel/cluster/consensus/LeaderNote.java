@@ -2,7 +2,7 @@ package io.gavel.cluster.consensus;
 
 /**
  * What a leader adds to the announcement of its term, about the term in which the receiver's log ends. It travels as a
- * negative number in the place of the announcement's timestamp, which Aeron does not use. So older builds ignore it.
+ * negative number in the place of the announcement's timestamp, which Aeron does not use.
  *
  * @param beginning  of that term in the leader's log, by {@link TermTable#beginningOf}. That is an odd number, or 0.
  * @param firstEntry of that term, by {@link #hashOf}. If there is one, it takes the lower half of the beginning's bits.

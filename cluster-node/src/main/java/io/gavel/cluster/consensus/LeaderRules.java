@@ -1,21 +1,15 @@
 package io.gavel.cluster.consensus;
 
-import io.aeron.ExclusivePublication;
 import io.aeron.cluster.ClusterMember;
-import java.util.BitSet;
 import java.util.function.LongFunction;
 
 /**
  * Whom a leader counts towards a majority: only a follower that reports a position in the leader's own term, which it
  * does once it has stored that term. Until a majority has, a shorter log of a newer term could still win an election,
  * and cut off what they have copied. That is figure 8 of the Raft paper.
- *
- * <p>A member of an older build stores the term only after it has executed its log, so it counts by {@link MatchedLog}.
  */
 final class LeaderRules
 {
-    private final BitSet olderBuilds = new BitSet();
-    private final BitSet comparingMembers = new BitSet();
     private final LongFunction<LaterEpoch> epochAfter;
     // Null unless this member leads. A member's id is its index.
     private ClusterMember[] members;
@@ -53,8 +47,6 @@ final class LeaderRules
      */
     void onCanvass(final long logTermId, final int memberId, final int flags)
     {
-        olderBuilds.set(memberId, !MemberMessages.has(flags, MemberMessages.STORES_TERMS));
-        comparingMembers.set(memberId, MemberMessages.has(flags, MemberMessages.COMPARES_FIRST_ENTRIES));
         if (null == members)
         {
             return;
@@ -94,12 +86,6 @@ final class LeaderRules
         onReport(reportedTermId, memberId);
     }
 
-    /** Whether the member that gets this publication's messages can read a note that names a first entry. */
-    boolean comparesFirstEntries(final ExclusivePublication publication)
-    {
-        return null != members && comparingMembers.stream().anyMatch((id) -> members[id].publication() == publication);
-    }
-
     LaterEpoch epochAfter(final long logTermId)
     {
         return logTermId == askedTermId ? laterEpoch : LaterEpoch.NOT_ASKED;
@@ -107,9 +93,6 @@ final class LeaderRules
 
     private void leaveOut(final int memberId)
     {
-        if (!olderBuilds.get(memberId))
-        {
-            members[memberId].leadershipTermId(termId - 1).logPosition(0);
-        }
+        members[memberId].leadershipTermId(termId - 1).logPosition(0);
     }
 }

@@ -8,16 +8,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Sends the messages of an election that Gavel encodes in Aeron's place. A canvass and a request for votes carry flags
- * in the patch number of Aeron's protocol version. Aeron does not read that number, and older builds set none of the
- * flags that they don't know.
+ * in the patch number of Aeron's protocol version. Aeron does not read that number.
  */
 final class MemberMessages
 {
     /** In a canvass: the member's log is in doubt. */
     static final int IN_DOUBT = 0x80;
-
-    /** In a canvass: the member stores its leader's term before it reports a position in it. */
-    static final int STORES_TERMS = 0x40;
 
     /** In a canvass: the member has lost the record of its votes. */
     static final int LOST_VOTES = 0x20;
@@ -25,13 +21,13 @@ final class MemberMessages
     /** In a canvass: the member asks whether an epoch has begun after its last term. */
     static final int ASKS_FOR_EPOCH = 0x10;
 
-    /** In a canvass: the member can read a {@link LeaderNote} that names a term's first entry. */
-    static final int COMPARES_FIRST_ENTRIES = 0x08;
+    /**
+     * In every canvass. Without these flags, a node of 0.5.0 takes the member for one that stores no terms (0x40),
+     * compares no first entries (0x08) and confirms no leader (0x04).
+     */
+    static final int KEEPS_ALL_RULES = 0x40 | 0x08 | 0x04;
 
-    /** In a canvass: the member answers the questions of {@link ConfirmationHooks}. */
-    static final int CONFIRMS = 0x04;
-
-    /** The same in a leader's announcement, in the highest byte of its application version, which Aeron ignores. */
+    /** In every announcement, in the highest byte of its application version. A node of 0.5.0 then asks the others. */
     static final int LEADER_CONFIRMS = 1 << 24;
 
     /** In a request for votes: the candidate will begin an epoch. */

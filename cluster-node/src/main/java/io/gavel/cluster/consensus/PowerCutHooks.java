@@ -69,7 +69,7 @@ public final class PowerCutHooks
         new CanvassPositionEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
             .logLeadershipTermId(logTermId).logPosition(logPosition)
             .leadershipTermId(ConfirmationHooks.questionOr(termId)).followerMemberId(memberId)
-            .protocolVersion(VERSION | MemberMessages.CONFIRMS | StoredTermHooks.canvassFlags() |
+            .protocolVersion(VERSION | MemberMessages.KEEPS_ALL_RULES | StoredTermHooks.canvassFlags() |
             flagIf(DoubtedLogs::isInDoubt, MemberMessages.IN_DOUBT) |
             flagIf(DoubtedLogs::hasLostVotes, MemberMessages.LOST_VOTES));
         MemberMessages.send(publication, message);

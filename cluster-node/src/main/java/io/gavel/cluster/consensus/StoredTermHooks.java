@@ -209,8 +209,7 @@ public final class StoredTermHooks
                 announcement.nextLeadershipTermId(nextId).nextTermBaseLogPosition(terms.baseOf(nextId))
                     .nextLogPosition(Math.min(termBase, terms.endOf(nextId)));
             }
-            final long firstEntryNs = hooks.leader.comparesFirstEntries(publication) ?
-                hooks.firstEntries.timeOf(logTermId, terms, Math.max(termBase, commitPosition)) : TermTable.UNKNOWN;
+            final long firstEntryNs = hooks.firstEntries.timeOf(logTermId, terms, Math.max(termBase, commitPosition));
             announcement.timestamp(new LeaderNote(terms.beginningOf(logTermId), LeaderNote.hashOf(firstEntryNs),
                 terms.hasEntries(logTermId, logEnd), hooks.leader.epochAfter(logTermId)).encode());
         }
