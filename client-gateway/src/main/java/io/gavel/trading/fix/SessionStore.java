@@ -204,7 +204,7 @@ final class SessionStore implements MessageStore, AutoCloseable
         }
     }
 
-    /** Saves the stores that a killed gateway has left with a journal, so that an older build can open them. */
+    /** Saves the stores that a killed gateway has left with a journal, so that each file is whole by itself. */
     static void saveAbandoned(final FixAcceptor.Settings settings) throws IOException
     {
         for (final Path file : files(settings.directory))

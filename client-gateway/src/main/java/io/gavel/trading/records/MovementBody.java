@@ -64,7 +64,7 @@ record MovementBody(
         return (null == carried ? to : to.put((byte)carried.ordinal())).array();
     }
 
-    /** The row of a debt has its event's second id. Older builds read it as any other deposit or withdrawal. */
+    /** The row of a debt has its event's second id. */
     Movement movement(final Row row, final Catalog catalog)
     {
         final long eventSeq = row.eventSeq();

@@ -16,15 +16,15 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.ByteBuffer;
 
 /**
- * How rows keep changes of payments and new destinations, so that older builds pass them over. Those builds know no
- * further kind of row. So a participant's payments lie under a <i>shadow id</i> below -1, which nobody asks them for.
- * A body begins as a {@link MovementBody} that moves nothing, in case that they undo it, and the event follows.
+ * How rows keep changes of payments and new destinations. A participant's payments lie under a <i>shadow id</i> below
+ * -1, apart from his orders. A body begins as a {@link MovementBody} that has only the epoch, and the event follows.
+ * Gateways of 0.5.0 read and write this layout, also beside this build in one database.
  */
 final class PaymentRows
 {
     /**
-     * The shadow id of nobody. It has all warnings of limits, as older builds would take them for payments under a
-     * trader's. A change of keys in the same event leads from the trader's own rows to his warning.
+     * The shadow id of nobody. It has all warnings of limits. A change of keys in the same event leads from the
+     * trader's own rows to his warning.
      */
     static final int WARNINGS = Integer.MIN_VALUE;
 

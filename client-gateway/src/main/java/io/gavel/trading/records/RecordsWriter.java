@@ -16,7 +16,6 @@ import io.gavel.schema.ApiKeyAddedDecoder;
 import io.gavel.schema.ApiKeyResealedDecoder;
 import io.gavel.schema.ApiKeyRevokedDecoder;
 import io.gavel.schema.BalanceAdjustedDecoder;
-import io.gavel.schema.BehaviourActivatedDecoder;
 import io.gavel.schema.CloseDayDecoder;
 import io.gavel.schema.CommandReportDecoder;
 import io.gavel.schema.CorporateActionPaidDecoder;
@@ -322,7 +321,6 @@ final class RecordsWriter implements ProjectionWriter
             .on(new ApiKeyResealedDecoder(), change -> onKeyChange(change.participantId()))
             .on(new ParticipantDisabledDecoder(), change -> onKeyChange(change.participantId()))
             .on(new RoleSetDecoder(), change -> onKeyChange(change.participantId()))
-            .on(new BehaviourActivatedDecoder(), this::onActivated)
             .on(new InstrumentDelistedDecoder(), this::onDelisted)
             .on(new InstrumentAdjustedDecoder(), this::onPricesAdjusted)
             .on(new EntitlementDecoder(), this::onEntitlement)
@@ -348,15 +346,6 @@ final class RecordsWriter implements ProjectionWriter
     {
         DayStarts.onRolled(tables.now(), event.timeNs(), event.nextRollNs());
         sharedSeq = eventSeq;
-    }
-
-    private void onActivated(final BehaviourActivatedDecoder event)
-    {
-        if (event.behaviourVersion() > RowTables.BEHAVIOUR_MAX)
-        {
-            tables.awaitCommit();
-            Sql.run("cannot delete the tables of older releases", () -> RowTables.clear(database, connection));
-        }
     }
 
     private void onDelisted(final InstrumentDelistedDecoder event)

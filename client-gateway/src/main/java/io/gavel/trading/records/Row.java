@@ -43,14 +43,14 @@ record Row(long id, int participantId, long timeNs, long orderId, byte[] body)
 
     /**
      * Whether it is a new API key, or the cancel of an order by an operator, which its body does not tell. Such a row
-     * has its event's second id. Older builds read it as any other change of keys, or cancel.
+     * has its event's second id.
      */
     boolean isMarked()
     {
         return id == Tables.lastId(eventSeq()) && !isMovement();
     }
 
-    /** Whether it is one of the {@link PaymentRows}. All else takes it for a movement, as older builds do. */
+    /** Whether it is one of the {@link PaymentRows}. All else takes it for a movement. */
     boolean isPayment()
     {
         return PaymentRows.isShadow(participantId);

@@ -68,7 +68,7 @@ final class RowStore
             Lateness.note(sql, changes.rows);
         }
         appendBlocks(changes.rows);
-        // Older builds take a row that has a body for a movement, so a key's id has a table of its own.
+        // A row with a body and no order is a movement, so a key's id has a table of its own.
         sql.updateEach("INSERT INTO record_keys VALUES (?, ?) ON CONFLICT (event_seq) DO UPDATE SET " +
             "key_id = excluded.key_id", changes.addedKeys, key -> key);
         update(List.copyOf(changes.orders.values()));

@@ -12,14 +12,11 @@ import java.util.List;
 
 /**
  * The tables of releases up to 0.2.0, which had a row of the database for each update. They are copied once, and then
- * left as they are: a gateway that is taken back to such a release goes on where they end.
+ * emptied. They are not dropped, as a gateway of 0.5.0 empties them whenever it reads an activation.
  */
 final class RowTables
 {
     static final Progress REACHED = new Progress("updates_reached", true);
-
-    /** The newest behaviour with which a build that uses them can run. */
-    static final int BEHAVIOUR_MAX = 8;
 
     private RowTables()
     {
@@ -64,29 +61,27 @@ final class RowTables
                 "PRIMARY KEY (participant_id, account_id, instrument_id))");
     }
 
-    /** Reads over a connection of its own, which sees one commit while an older gateway goes on writing. */
-    static void copy(final Database database, final Connection connection) throws SQLException
+    static void copy(final Connection connection) throws SQLException
     {
-        try (Connection reading = database.connect())
+        try
         {
-            final Sql old = Sql.caching(reading);
             final Sql sql = Sql.caching(connection);
             sql.update("DELETE FROM record_reached_epoch");
-            copy(old, "event_seq, position, time_ns", REACHED.table(), sql, "record_reached");
-            copy(old, "venue_id, epoch", "updates_reached_epoch", sql, "record_reached_epoch");
-            copy(old, "rewrites, forgotten_seq, fee_account_id, next_terms, settled_seq, is_new, complete_ns, " +
+            copy(sql, "event_seq, position, time_ns", REACHED.table(), "record_reached");
+            copy(sql, "venue_id, epoch", "updates_reached_epoch", "record_reached_epoch");
+            copy(sql, "rewrites, forgotten_seq, fee_account_id, next_terms, settled_seq, is_new, complete_ns, " +
                 "0, 'all'",
-                "updates_state, updates_settled, updates_kept", sql, "record_state");
-            copy(old, "id, participant_id, is_complete", "accounts", sql, "record_accounts");
-            copy(old, "account_id, asset_id, minor", "balances", sql, "record_balances");
-            copy(old, "participant_id, account_id, instrument_id, lots, average_ticks", "positions", sql,
+                "updates_state, updates_settled, updates_kept", "record_state");
+            copy(sql, "id, participant_id, is_complete", "accounts", "record_accounts");
+            copy(sql, "account_id, asset_id, minor", "balances", "record_balances");
+            copy(sql, "participant_id, account_id, instrument_id, lots, average_ticks", "positions",
                 "record_positions");
             final RowStore store = new RowStore(sql);
             for (long afterId = 0; ; afterId = store.blocks.lastId())
             {
                 final Changes page = new Changes();
                 final YoungOrders young = new YoungOrders();
-                old.list(row -> new Row(row.getLong(1), row.getInt(2), row.getLong(3), row.getLong(4), row.getBytes(5)),
+                sql.list(row -> new Row(row.getLong(1), row.getInt(2), row.getLong(3), row.getLong(4), row.getBytes(5)),
                     "SELECT id, participant_id, time_ns, order_id, body FROM updates WHERE id > ? ORDER BY id LIMIT ?",
                     afterId, RowStore.ROWS_MAX).forEach(row -> page.add(row, young));
                 if (page.rows.isEmpty())
@@ -102,11 +97,10 @@ final class RowTables
         }
     }
 
-    private static void copy(
-        final Sql old, final String columns, final String from, final Sql sql, final String to)
+    private static void copy(final Sql sql, final String columns, final String from, final String to)
     {
         final int count = columns.split(",").length;
-        sql.updateEach("INSERT INTO " + to + " VALUES (?" + ", ?".repeat(count - 1) + ")", old.list(row ->
+        sql.updateEach("INSERT INTO " + to + " VALUES (?" + ", ?".repeat(count - 1) + ")", sql.list(row ->
         {
             final Object[] values = new Object[count];
             for (int i = 0; i < count; i++)

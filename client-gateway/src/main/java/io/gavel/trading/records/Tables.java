@@ -56,7 +56,7 @@ final class Tables
             // The copy is written as this build writes, so it needs the next steps' tables.
             leaveOutYoungOrders(database, connection);
             shardTables(connection);
-            RowTables.copy(database, connection);
+            RowTables.copy(connection);
         }));
         steps.add(new Migration(false, connection -> leaveOutYoungOrders(database, connection)));
         steps.add(new Migration(false, Tables::shardTables));
@@ -64,6 +64,7 @@ final class Tables
         steps.add(Migration.additive(
             "CREATE TABLE IF NOT EXISTS record_keys (event_seq BIGINT PRIMARY KEY, key_id TEXT NOT NULL)"));
         steps.add(new Migration(false, connection -> storeOpenOrdersByAge(database, connection)));
+        steps.add(new Migration(false, connection -> RowTables.clear(database, connection)));
         return new Schema(database, "records", "record_blocks", REACHED.table(), steps);
     }
 
@@ -109,10 +110,6 @@ final class Tables
                 "PRIMARY KEY (participant_id, account_id, instrument_id))");
     }
 
-    /**
-     * A breaking step would also lock out the builds that use the {@link RowTables}. So the table gets another name,
-     * and a build that takes it to have all open orders fails.
-     */
     private static void leaveOutYoungOrders(final Database database, final Connection connection) throws SQLException
     {
         if (database.hasTable(connection, "record_open"))

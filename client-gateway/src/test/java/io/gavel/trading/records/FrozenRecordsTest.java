@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.client.ExecutionReport;
 import io.gavel.database.Database;
+import io.gavel.database.Sql;
 import io.gavel.database.SqliteDatabase;
 import io.gavel.gateway.FrozenStores;
 import io.gavel.released.FrozenArchive;
@@ -94,6 +95,7 @@ class FrozenRecordsTest
         {
             assertTrue(Tables.schema(database).claim(connection));
             assertEquals(FrozenStores.reached(release), Tables.REACHED.read(connection));
+            assertEquals(List.of(0L), Sql.numbers(connection, "SELECT COUNT(*) FROM updates"), "the copied rows");
             final RecordsReader reader = new RecordsReader(connection, CATALOG);
             assertOrders(reader);
             final List<Execution> trades = reader.trades(new RecordsQuery(BOB, 2)).rows();

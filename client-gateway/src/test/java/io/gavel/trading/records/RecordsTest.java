@@ -151,18 +151,6 @@ class RecordsTest
         }
     }
 
-    @Test
-    void shouldTakeTheInsertsOfTheFirstRelease() throws SQLException
-    {
-        try (Connection connection = database.connect())
-        {
-            Tables.schema(database).migrate(connection);
-            Sql.execute(connection, "INSERT INTO updates_reached VALUES (7, 64, 9)",
-                "INSERT INTO updates_state SELECT 1, 0, 0, 0, NULL WHERE NOT EXISTS (SELECT 1 FROM updates_state)");
-            assertEquals(new Checkpoint(7, 64, 9), RowTables.REACHED.read(connection));
-        }
-    }
-
     /** The process ends at any time, and another one goes on behind the last commit. */
     @ParameterizedTest
     @ValueSource(longs = 1)

@@ -32,10 +32,8 @@ public final class OutsideListings
     static final int FIRST_ID = 1 << 20;
     private static final int LISTINGS_MAX = 500_000;
     private static final int LISTINGS_OF_SYMBOL_MAX = 16;
+    // Releases up to 0.5.0 put an underscore before some symbols.
     private static final Pattern LINE = Pattern.compile("_?(\\w+:\\S+) ([1-9][0-9]{0,17}) ([1-9][0-9]{0,17})");
-    // Release 0.2.0 does not start with any other symbol of a venue that it follows. So the others get an underscore in
-    // front, which to it is a venue that nobody follows.
-    private static final Pattern KNOWN_TO_ALL_RELEASES = Pattern.compile("\\w+:[A-Z0-9./-]{1,16}");
 
     private final Map<String, List<Listing>> bySymbol = new HashMap<>();
     private final Path file;
@@ -106,8 +104,7 @@ public final class OutsideListings
         if (null != file)
         {
             // A space parts the columns, so that of a symbol such as ACME PRB is stored as a second colon.
-            final String name =
-                KNOWN_TO_ALL_RELEASES.matcher(symbol).matches() ? symbol : "_" + symbol.replace(' ', ':');
+            final String name = symbol.replace(' ', ':');
             append((0 == fileLength ? VERSION + "\n" : "") + name + " " + tickSize + " " + lotSize + "\n");
         }
         add(symbol, tickSize, lotSize);

@@ -222,9 +222,8 @@ class OutsideServedTest
                 assertEquals(asked, next(client, message -> message.has("symbol")).get("symbol").asString());
             }
         }
-        // The underscore lets release 0.2.0 start on this file.
         final String stored = symbol.replace(' ', ':');
-        assertEquals(List.of("1", "_ALL:" + stored, "_EAST:" + stored, "_WEST:" + stored),
+        assertEquals(List.of("1", "ALL:" + stored, "EAST:" + stored, "WEST:" + stored),
             Files.readAllLines(directory.resolve("outside.markets")).stream().map(line -> line.split(" ")[0]).toList());
     }
 

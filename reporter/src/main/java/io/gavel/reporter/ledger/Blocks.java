@@ -3,14 +3,11 @@ package io.gavel.reporter.ledger;
 import io.gavel.database.Sql;
 import io.gavel.events.TypedEvents;
 import io.gavel.gateway.projection.Retention;
-import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.venue.PackedEvents;
-import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import java.nio.ByteOrder;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.Arrays;
@@ -24,8 +21,7 @@ import java.util.zip.Inflater;
  * venue. In a plain block each event follows its length, of four bytes.
  *
  * <p>A packed block is one batch of {@link PackedEvents}, and its column of the length is below 0. The compressor then
- * has a quarter of the bytes to read. Only events that release 0.2.0 can't follow are packed, so a reporter can be
- * taken back for as long as the nodes can.
+ * has a quarter of the bytes to read.
  */
 final class Blocks
 {
@@ -115,10 +111,7 @@ final class Blocks
     /** Adds an event of the venue's stream. The day's first one must follow a {@link #flush()}. */
     void addEvent(final int eventDayId, final DirectBuffer buffer, final int offset, final int eventLength)
     {
-        final int version =
-            buffer.getShort(offset + MessageHeaderDecoder.versionEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
-        add(eventDayId, buffer, offset, eventLength,
-            version >= SchemaVersion.ACTION_LOG && eventLength <= Short.MAX_VALUE);
+        add(eventDayId, buffer, offset, eventLength, eventLength <= Short.MAX_VALUE);
     }
 
     /** Adds another message, such as a snapshot's record. */

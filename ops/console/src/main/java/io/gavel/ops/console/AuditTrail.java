@@ -38,7 +38,7 @@ final class AuditTrail implements AutoCloseable
 
     // Strangers must not fill the disk, nor push out what people did.
     private static final int ROWS_OF_NOBODY_MAX = 10_000;
-    // What a trader could cause before there was funding. Older builds still ask by it, so its index stays.
+    // What a trader could cause before there was funding. A released step names it.
     private static final String OF_TRADERS = "(outcome = 'REFUSED' OR action IN " +
         "('Kill', 'Release', 'Transfer', 'Add api key', 'Revoke api key', 'Set password'";
     // Nor must a trader or an outside system: these are the rows that they can cause, and so many are kept of each.
@@ -69,7 +69,7 @@ final class AuditTrail implements AutoCloseable
         "CREATE TABLE reached_shards (shard INTEGER PRIMARY KEY, event_seq BIGINT NOT NULL, " +
         "position BIGINT NOT NULL, time_ns BIGINT NOT NULL, venue_id BIGINT NOT NULL, epoch INTEGER NOT NULL)"),
         Migration.additive("CREATE INDEX audit_outsiders ON audit (who, time_ns) WHERE " + IS_ANYBODYS),
-        RestrictionTable.STEP);
+        RestrictionTable.STEP, Migration.additive("DROP INDEX audit_anybodys"));
     // Seven years.
     private static final Retention NEW_TRAIL = new Retention(2_557, 1L << 30);
     private static final int DELETED_ROWS_MIN = 1_000;
