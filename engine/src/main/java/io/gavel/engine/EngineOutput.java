@@ -7,9 +7,9 @@ import io.gavel.schema.RejectReason;
 import org.agrona.DirectBuffer;
 
 /**
- * Where the effects of the state machine go, which never learns what became of them; who has no use for one leaves it
- * out. The calls of one entry come in this order: its event batches, each followed by the reports in it that belong
- * to a session. Buffers are readable during the call only.
+ * Receives the state machine's effects. Implement only the methods that you need. The calls of one entry come in this
+ * order: its event batches, each followed by the reports in it that belong to a session. Buffers are readable during
+ * the call only.
  */
 public interface EngineOutput extends TimerListener
 {
@@ -33,7 +33,7 @@ public interface EngineOutput extends TimerListener
     {
     }
 
-    /** A participant's order, cancel, replace or admin command was accepted, and was worth its room in the log. */
+    /** A participant's order, cancel, replace or admin command was accepted, and counts as useful against floods. */
     default void onUsefulCommand(final int participantId)
     {
     }

@@ -236,12 +236,12 @@ public final class Venue
         return dueWork;
     }
 
-    // A sandbox's clock stands still, so a shard's turn at a shared order rate would never come.
     private int quoteAssetOf(final int instrumentId)
     {
         return instruments.get(instrumentId).quoteAssetId();
     }
 
+    // A sandbox's clock stands still, so a shard's turn at a shared order rate would never come.
     private boolean mayTakeTurns()
     {
         return shards.hasPulse && behaviour.has(Feature.STRICT_SHARES);
@@ -364,7 +364,7 @@ public final class Venue
         {
             case RequestKeys.OF_OPERATORS -> requestKeys;
             case RequestKeys.OF_MOVES -> shards.movedKeys;
-            case RequestKeys.OF_STOPS -> shards.stopKeys;
+            case RequestKeys.OF_CONTROLS -> shards.controlKeys;
             default -> participants.get(participantId).requestKeys();
         };
     }

@@ -225,7 +225,7 @@ class CorporateActionSlicesTest
         }
         assertEquals(0, small.venue().orders().openCount());
         assertTrue(small.venue().instruments().get(1).trading().isContinuous());
-        assertTrue(ledger().roomFor(Ledger.ROWS_MAX - ledger().rowCount()));
+        assertTrue(ledger().hasRoomFor(Ledger.ROWS_MAX - ledger().rowCount()));
         return slices;
     }
 
@@ -235,7 +235,7 @@ class CorporateActionSlicesTest
         assertEquals(RejectReason.INSTRUMENT_HALTED, small.buy(trader, 1, TimeInForce.GTC));
         assertEquals(RejectReason.INSUFFICIENT_BALANCE, small.send(OPERATOR, small.encoder.adjustBalance(
             seq(), PAYER, USD, small.venue().corporateAction().heldMinor - balance(PAYER, USD) - 1)));
-        assertFalse(ledger().roomFor(Ledger.ROWS_MAX - ledger().rowCount()));
+        assertFalse(ledger().hasRoomFor(Ledger.ROWS_MAX - ledger().rowCount()));
     }
 
     private long seq()

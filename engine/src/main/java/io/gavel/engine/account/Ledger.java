@@ -75,7 +75,7 @@ public final class Ledger extends RowTable
     /** Whether the row of an account is there, or there is room for it. */
     public boolean canObtain(final int accountId, final int asset)
     {
-        return roomFor(1) || NIL != find(accountId, asset);
+        return hasRoomFor(1) || NIL != find(accountId, asset);
     }
 
     /** What may be spent: the balance without the held part. */

@@ -63,14 +63,14 @@ final class PaymentIndex
     /** Visits a group from a key on, until the visitor says false. Gives false if it did. */
     boolean walk(final long group, final long fromKey, final IntObjPredicate<Payment> visitor)
     {
-        final MutableBoolean isStopped = new MutableBoolean();
+        final MutableBoolean isDone = new MutableBoolean();
         sorted.walk(isBefore(group, fromKey), (row) ->
         {
-            isStopped.set(group == groupOf(row) && !visitor.test(row, rows.at(row)));
-            return group == groupOf(row) && !isStopped.get();
+            isDone.set(group == groupOf(row) && !visitor.test(row, rows.at(row)));
+            return group == groupOf(row) && !isDone.get();
         });
 
-        return !isStopped.get();
+        return !isDone.get();
     }
 
     long groupOf(final int row)

@@ -17,7 +17,7 @@ public final class RequestKeys
     /** In place of a trader's id. */
     public static final int OF_OPERATORS = -1;
     /** In place of a trader's id: the keys of the halts and kill switches that a shard has taken from clients. */
-    public static final int OF_STOPS = -2;
+    public static final int OF_CONTROLS = -2;
     /** In place of a trader's id: the requests of other shards, each by its {@link #movedKey}. */
     public static final int OF_MOVES = -3;
 

@@ -176,7 +176,7 @@ final class ActionCommands
         if (context.answer(nextId(), NONE == reason ? Namesakes.check(context, command.symbol(), assetId) : reason))
         {
             begin(new Terms(CorporateActionType.SYMBOL_CHANGE, assetId, 1, 1, BigDecimal.ZERO, 0, 0), command.symbol());
-            slices.stopTrading();
+            slices.haltInstruments();
             renames.apply(assetId, command.symbol());
             slices.step();
         }
@@ -271,7 +271,7 @@ final class ActionCommands
         {
             return context.heldBack(RejectReason.INSUFFICIENT_BALANCE);
         }
-        return 0 == terms.cash().signum() ? NO_REFERENCE_PRICE : checkMeans(terms);
+        return 0 == terms.cash().signum() ? NO_REFERENCE_PRICE : checkPayersCashAndRows(terms);
     }
 
     private static boolean isAmount(final BigDecimal cash)
@@ -280,14 +280,14 @@ final class ActionCommands
             cash.unscaledValue().bitLength() < Long.SIZE;
     }
 
-    private RejectReason checkMeans(final Terms terms)
+    private RejectReason checkPayersCashAndRows(final Terms terms)
     {
         final long availableMinor = ledger.available(ledger.find(terms.payerAccountId(), terms.cashAssetId()));
         final int rows = newRowsMax(terms);
         return cashMaxMinor(terms).compareTo(BigDecimal.valueOf(availableMinor)) > 0 ?
             context.lacks(terms.payerAccountId(), terms.cashAssetId(),
                 cashMaxMinor(terms).min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue() - availableMinor) :
-            ledger.roomFor(rows) && capacity.hasRoomForBalances(rows) ? NONE : TOO_MANY;
+            ledger.hasRoomFor(rows) && capacity.hasRoomForBalances(rows) ? NONE : TOO_MANY;
     }
 
     // The dividend of all but the payer's own holding, or the largest fraction for each account that has a row.
@@ -325,7 +325,7 @@ final class ActionCommands
             slices.setAside(cashMaxMinor(terms).longValueExact(), newRowsMax(terms));
         }
         // Only now, as this may place an exit of the payer's, which must not get that cash.
-        slices.stopTrading();
+        slices.haltInstruments();
         adjustments.apply(terms);
         slices.step();
     }

@@ -58,7 +58,7 @@ final class ActionSlices
     }
 
     /** Emits TradingPhaseChanged for each listed instrument of the asset, and the first cancels of its orders. */
-    void stopTrading()
+    void haltInstruments()
     {
         for (final Instrument instrument : venue.instruments().listedOfBase(action.terms.assetId()))
         {

@@ -139,7 +139,7 @@ final class FeeCommands
         final RejectReason reason =
             !venue.accounts().exists(command.accountId()) ? UNKNOWN_ACCOUNT :
             AccountStatus.CLOSED == venue.accounts().status(accountId) ? ACCOUNT_CLOSED :
-            found < count && !ledger.roomFor(count) ? TOO_MANY : NONE;
+            found < count && !ledger.hasRoomFor(count) ? TOO_MANY : NONE;
         if (context.answer(0, reason))
         {
             // Every asset that a fee may come in has its row, so that no trade can fail for want of one.

@@ -387,7 +387,7 @@ final class LedgerCommands
             ledger.available(ledger.find(trade.accountId(Side.BUY), instrument.baseAssetId())) / instrument.lotSize();
         return isClosed(trade.accountId(Side.BUY)) || isClosed(trade.accountId(Side.SELL)) ? ACCOUNT_CLOSED :
             // Either side may have lost its empty balance of the shares.
-            venue.behaviour().has(Feature.MANY_CUSTOMERS) && !ledger.roomFor(2) ? TOO_MANY :
+            venue.behaviour().has(Feature.MANY_CUSTOMERS) && !ledger.hasRoomFor(2) ? TOO_MANY :
             newMinor < 0 || newMinor > Ledger.TOTAL_MAX ? NOTIONAL_OVERFLOW :
             -moves[0] > ledger.available(rows[0]) ?
                 context.lacks(trade.accountId(Side.BUY), quoteAssetId, -moves[0] - ledger.available(rows[0])) :

@@ -112,7 +112,7 @@ final class SwitchCommands
         return massCancels.canBegin(MassCancel.ANY) ? NONE : CANCEL_UNDER_WAY;
     }
 
-    private void decide(final Scope scope, final long ownerId, final boolean isEngaged, final long stopKey)
+    private void decide(final Scope scope, final long ownerId, final boolean isEngaged, final long controlKey)
     {
         final int id = Scope.MARKET == scope ? 0 : (int)ownerId;
         final int all = switches.engagedBy(scope, id);
@@ -148,7 +148,7 @@ final class SwitchCommands
             set(scope, id, after);
         }
         final SetSwitchEncoder copy =
-            Commands.begin(new SetSwitchEncoder()).scope(scope).ownerId(id).stopKey(Math.max(0, stopKey));
+            Commands.begin(new SetSwitchEncoder()).scope(scope).ownerId(id).stopKey(Math.max(0, controlKey));
         if (venue.hasVersionedControls() && (NONE == reason || ALREADY_SO == reason))
         {
             controls.onCommand(Commands.bytes(copy.holder((short)by).engagedBy((short)(after & by))), all == after);

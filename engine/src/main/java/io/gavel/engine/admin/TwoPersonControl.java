@@ -91,10 +91,10 @@ final class TwoPersonControl
 
     private boolean counts(final Participant who, final Proposal proposal)
     {
-        final boolean isStopped =
+        final boolean isBarred =
             who.isDisabled() || context.venue.killSwitches().isKilledByVenue(Scope.PARTICIPANT, who.participantId());
 
-        return !isStopped && participants.staff().isOnePerson(who) && proposal.isFor(who.role());
+        return !isBarred && participants.staff().isOnePerson(who) && proposal.isFor(who.role());
     }
 
     private boolean propose(final byte[] command, final Participant sender)

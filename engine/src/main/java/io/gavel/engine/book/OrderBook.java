@@ -75,14 +75,14 @@ public final class OrderBook
     }
 
     /**
-     * Rests an order at the tail of its price level. It crosses the other side only where orders are collected for an
-     * auction: that is for the caller to see to, by matching first.
+     * Rests an order at the tail of its price level. The caller matches first, so the order crosses the other side only
+     * while orders are collected for an auction.
      *
      * @param order an allocated slot, in no book; anything else is an InvariantViolation, and changes nothing.
      */
     public void rest(final int order, final Side side, final long priceTicks, final int lots)
     {
-        // The other wrong prices have no page, and are told where that is looked for.
+        // Any other wrong price has no page, and is refused when its page is looked up.
         final int[] array = pool.array;
         final int at = pool.atOrder(order);
         if (Nodes.NIL != array[at + Nodes.LEVEL] || lots < 1 || lots > Limits.ORDER_LOTS_MAX || 0 == priceTicks)
@@ -162,14 +162,14 @@ public final class OrderBook
         array[at + Nodes.LOTS] = lots;
     }
 
-    /** Takes an order out. Its slot stays allocated, for its owner to free or to rest again. */
+    /** Takes an order out of the book. The slot stays allocated, for the caller to free or to rest again. */
     public void unlink(final int order)
     {
         final int at = checkResting(order);
         unlink(pool.array, at, pool.array[at + Nodes.LOTS]);
     }
 
-    /** Puts an order at the tail of a level, which is the one of this index in its page. */
+    /** Puts an order at the tail of a level. The index is the level's position in its page. */
     private void append(
         final int[] array, final int order, final int at, final int level, final int atPage, final int index,
         final int lots)
@@ -196,7 +196,7 @@ public final class OrderBook
         final int side = array[at + Nodes.KEY_HIGH] >>> 31 << PriceTree.SIDE_SHIFT;
         final int atLevel = pool.at(level);
         final int atPage = atLevel - ((1 + index) << Nodes.UNIT_SHIFT);
-        // Its neighbours are one and the same only where both are the level. No branch on that, which would be guessed
+        // The order's neighbours are equal only if both are the level. No branch tests that, as it would be guessed
         // wrong often, and late where memory is waited for.
         final int isLast = prev == next ? 1 : 0;
         final int bits = array[atPage + Nodes.BITS] & ~(isLast << index);
@@ -283,7 +283,7 @@ public final class OrderBook
      * price. Orders that are filled leave the book, and their slots are freed.
      *
      * @param limitTicks of a market order the end of the range.
-     * @return lots that are left: nothing rests here any more that they could trade with, or the listener stopped it.
+     * @return the aggressor's lots that are left, as no resting order fits its limit, or the listener ended the match.
      */
     public int match(final Side aggressorSide, final long limitTicks, final int lots, final MatchListener listener)
     {

@@ -55,7 +55,7 @@ public final class EventEncoder
         layouts = new EventLayouts(venue.behaviour());
     }
 
-    /** Between two commands of an entry: leaves the next one room, so that its events seldom span two batches. */
+    /** Between two commands of an entry: makes room, so that the next command's events seldom span two batches. */
     public void flushIfHalfFull()
     {
         if (length > EventStream.BATCH_BYTES_MAX / 2)
@@ -158,7 +158,7 @@ public final class EventEncoder
         }
     }
 
-    /** The event begun last is a report: it goes into the connection's window, and to its owner. */
+    /** Makes the last event a report, which goes into the connection's window and to the connection's session. */
     void endReport(final Connection connection)
     {
         connection.reports().add(array, lastOffset, length - lastOffset);

@@ -17,8 +17,8 @@ import static io.gavel.engine.event.EventLayouts.PARTIES_END;
 import static io.gavel.schema.ExecutionReportEncoder.*;
 
 /**
- * Encodes the events that are reports: the answers to commands, and what happens to orders afterwards. Each belongs to
- * a connection, has the connection's next report sequence and is kept in its window.
+ * Encodes the events that are reports: the answers to commands, and what happens to orders afterwards. Each report
+ * belongs to a connection, has that connection's next report sequence, and is kept in the connection's window.
  *
  * <p>An ExecutionReport is begun, gets what is particular to it by the setters of its fields, which the schema
  * explains, and is ended by {@link #end(Connection)}.
@@ -104,7 +104,7 @@ public final class ReportEncoder
             .postOnly(orders.postOnly(slot));
     }
 
-    /** Begins the rejection of a participant's command that names no order of his; the caller adds what it said. */
+    /** Begins the rejection of a command that names no open order. The caller adds the command's fields. */
     public ReportEncoder rejected(
         final Connection connection, final int participantId, final long clientSeq, final ExecType execType,
         final RejectReason reason)
@@ -113,7 +113,7 @@ public final class ReportEncoder
             .rejectReason(reason);
     }
 
-    /** The same for a new order. Its parties are null where it has none. */
+    /** Begins the rejection of a new order. The parties are null if the order names none. */
     public ReportEncoder rejectedOrder(
         final Connection connection, final int participantId, final long clientSeq, final RejectReason reason,
         final Parties parties)
@@ -164,7 +164,7 @@ public final class ReportEncoder
         return body;
     }
 
-    /** The report that was begun is whole. */
+    /** Ends the report that was begun, and queues it for the connection. */
     public void end(final Connection connection)
     {
         events.endReport(connection, end, isUsual);
@@ -187,10 +187,10 @@ public final class ReportEncoder
     }
 
     /**
-     * Where another connection of the participant changed an order, tells the one that entered it how the order stands:
+     * Tells the connection that entered an order how the order stands, if another connection has changed the order:
      * FIX's execution report of type order status, which is no execution and moves no quantity.
      *
-     * @param changedBy the connection that was answered; nothing is emitted where it entered the order itself.
+     * @param changedBy the connection that was answered; nothing is emitted if that connection entered the order.
      */
     public void statusToOwner(
         final Connection changedBy, final Order order, final OrdStatus ordStatus, final int leavesLots)
@@ -277,7 +277,7 @@ public final class ReportEncoder
         return this;
     }
 
-    // Writes whole words: what is behind the id is written after it, or is nobody's.
+    // Writes whole words: the bytes behind the id are written later, or belong to no event.
     private int put(final int offset, final ClOrdId value)
     {
         events.putLong(offset, value.word(0));

@@ -96,20 +96,20 @@ public final class Bookings
     boolean hasRoomForBalance(final int accountId, final int assetId)
     {
         return Ledger.NIL != ledger.find(accountId, assetId) ||
-            ledger.roomFor(2) && context.hasRoomFor(Table.BALANCES, Table.BALANCE_BYTES);
+            ledger.hasRoomFor(2) && context.hasRoomFor(Table.BALANCES, Table.BALANCE_BYTES);
     }
 
     /** The same for a balance without which withdrawals would wait. It may come from the reserve. */
     boolean hasRoomForExitBalance(final int accountId, final int assetId)
     {
-        return hasRoomForBalance(accountId, assetId) || ledger.roomFor(2) && context.reserve.coversExit();
+        return hasRoomForBalance(accountId, assetId) || ledger.hasRoomFor(2) && context.reserve.coversExit();
     }
 
     /** A withdrawal that was paid must be booked, and the fee account has only one balance in each asset. */
     boolean hasRoomForFee(final int assetId)
     {
         return hasRoomForBalance(venue.fees().accountId(), assetId) ||
-            ledger.roomFor(2) && venue.behaviour().has(Feature.EXIT_RESERVE);
+            ledger.hasRoomFor(2) && venue.behaviour().has(Feature.EXIT_RESERVE);
     }
 
     /** The id that a payment gets where this command makes it: that of the event after the command's report. */

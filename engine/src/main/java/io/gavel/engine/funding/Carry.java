@@ -148,8 +148,8 @@ final class Carry
         }
         final List<Move> all = new ArrayList<>(moves);
         all.add(shares(paid.accountId(), paid.assetId(), ownMinor));
-        RejectReason reason = !isTooFar && venue.accounts().balances().roomFor(2 * all.size()) &&
-            venue.accounts().funds().roomFor(all.size()) ? NONE : RejectReason.TOO_MANY;
+        RejectReason reason = !isTooFar && venue.accounts().balances().hasRoomFor(2 * all.size()) &&
+            venue.accounts().funds().hasRoomFor(all.size()) ? NONE : RejectReason.TOO_MANY;
         for (int i = 0; NONE == reason && i < all.size(); i++)
         {
             reason = check(all.get(i), all);

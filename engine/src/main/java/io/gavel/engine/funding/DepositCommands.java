@@ -189,7 +189,7 @@ public final class DepositCommands
         final boolean namesPresentAsset =
             versions.namesOnly(command.assetId(), command.assetVersion()) && !deposit.place().isProvisional();
 
-        return checks.means(deposit, command.accountId(), command.assetId(), command.amountMinor()) &&
+        return checks.namesSamePayment(deposit, command.accountId(), command.assetId(), command.amountMinor()) &&
             (!namesPresentAsset || command.assetId() == deposit.instruction().assetId());
     }
 

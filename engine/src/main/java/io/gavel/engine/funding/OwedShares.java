@@ -62,8 +62,8 @@ public final class OwedShares
         {
             return NONE;
         }
-        if (ids.length > DEBTS_MAX || !accounts.funds().roomFor(2 * ids.length) ||
-            !accounts.balances().roomFor(rowsKeptFree + ids.length + 1) ||
+        if (ids.length > DEBTS_MAX || !accounts.funds().hasRoomFor(2 * ids.length) ||
+            !accounts.balances().hasRoomFor(rowsKeptFree + ids.length + 1) ||
             !context.hasRoomFor(Table.BALANCES, 2 * ids.length * Table.FUNDS_BYTES))
         {
             return RejectReason.TOO_MANY;

@@ -83,16 +83,16 @@ final class PaymentChecks
     }
 
     /** Whether a command that names an asset by its symbol of today, or of earlier days, means what a payment moves. */
-    boolean means(final Payment payment, final long accountId, final int assetId, final long amountMinor)
+    boolean namesSamePayment(final Payment payment, final long accountId, final int assetId, final long amountMinor)
     {
         final Payment.Instruction known = payment.instruction();
 
         return known.accountId() == accountId &&
-            meansAmount(known.assetId(), known.amountMinor(), assetId, amountMinor);
+            namesSameAmount(known.assetId(), known.amountMinor(), assetId, amountMinor);
     }
 
     /** The same for an amount alone. */
-    boolean meansAmount(final int knownAssetId, final long knownMinor, final int assetId, final long amountMinor)
+    boolean namesSameAmount(final int knownAssetId, final long knownMinor, final int assetId, final long amountMinor)
     {
         return namesakesOf(assetId).contains(knownAssetId) &&
             0 == amount(assetId, amountMinor).compareTo(amount(knownAssetId, knownMinor));

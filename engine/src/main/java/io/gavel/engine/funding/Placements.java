@@ -114,16 +114,16 @@ public final class Placements
     private void changeAsset(final Payment payment, final int assetId, final Place place, final Carry carry)
     {
         final Payment.Instruction booked = payment.instruction();
-        final Payment.Instruction meant = new Payment.Instruction(booked.kind(), booked.participantId(),
+        final Payment.Instruction intended = new Payment.Instruction(booked.kind(), booked.participantId(),
             booked.accountId(), assetId, rescaled(booked.amountMinor(), booked.assetId(), assetId),
             rescaled(booked.feeMinor(), booked.assetId(), assetId), booked.clientId(), booked.address(), booked.tag());
-        final long takenMinor = payment.isTakenOrPaid() ? meant.withFeeMinor() : 0;
-        final RejectReason other = checkOtherAsset(payment, meant, takenMinor);
-        carry.add(meant, payment.status(), place, 1).undo(payment);
-        final long ownMinor = payment.isDeposit() ? meant.amountMinor() : -takenMinor;
-        if (context.answer(payment.paymentId(), NONE != other ? other : carry.check(meant, ownMinor)))
+        final long takenMinor = payment.isTakenOrPaid() ? intended.withFeeMinor() : 0;
+        final RejectReason other = checkOtherAsset(payment, intended, takenMinor);
+        carry.add(intended, payment.status(), place, 1).undo(payment);
+        final long ownMinor = payment.isDeposit() ? intended.amountMinor() : -takenMinor;
+        if (context.answer(payment.paymentId(), NONE != other ? other : carry.check(intended, ownMinor)))
         {
-            carry.bookAround(() -> bookAgain(payment, meant, place, takenMinor));
+            carry.bookAround(() -> bookAgain(payment, intended, place, takenMinor));
         }
     }
 
@@ -137,39 +137,41 @@ public final class Placements
             exact.compareTo(BigDecimal.valueOf(FundingTerms.FEE_MAX_MINOR)) > 0 ? -1 : exact.longValueExact();
     }
 
-    private RejectReason checkOtherAsset(final Payment payment, final Payment.Instruction meant, final long takenMinor)
+    private RejectReason checkOtherAsset(
+        final Payment payment, final Payment.Instruction intended, final long takenMinor)
     {
         final int bookedId = payment.instruction().assetId();
         final boolean isThere = payment.isDeposit() &&
-            !Lists.all(custody.payments().deposits(meant.assetId(), payment.reference()),
+            !Lists.all(custody.payments().deposits(intended.assetId(), payment.reference()),
             (each) -> each.custodianId() == payment.custodianId()).isEmpty();
 
         return NONE != checks.checkAsset(bookedId) ? checks.checkAsset(bookedId) :
-            NONE != checks.checkAsset(meant.assetId()) ? checks.checkAsset(meant.assetId()) :
-            !venue.assets().actionLog().haveSharedSymbol(bookedId, meant.assetId()) ? RejectReason.UNKNOWN_ASSET :
-            Math.min(meant.amountMinor(), meant.feeMinor()) < 0 ? RejectReason.INVALID_AMOUNT :
+            NONE != checks.checkAsset(intended.assetId()) ? checks.checkAsset(intended.assetId()) :
+            !venue.assets().actionLog().haveSharedSymbol(bookedId, intended.assetId()) ? RejectReason.UNKNOWN_ASSET :
+            Math.min(intended.amountMinor(), intended.feeMinor()) < 0 ? RejectReason.INVALID_AMOUNT :
             isThere ? RejectReason.REFERENCE_REUSED :
-            bookings.checkLend(meant.accountId(), meant.assetId(), takenMinor);
+            bookings.checkLend(intended.accountId(), intended.assetId(), takenMinor);
     }
 
     private void bookAgain(
-        final Payment payment, final Payment.Instruction meant, final Place place, final long takenMinor)
+        final Payment payment, final Payment.Instruction intended, final Place place, final long takenMinor)
     {
-        final int accountId = meant.accountId();
-        final int assetId = meant.assetId();
+        final int accountId = intended.accountId();
+        final int assetId = intended.assetId();
         if (checks.isCustodian(payment.custodianId()))
         {
             custody.asset(assetId).payers.remember(payment.custodianId(), payment.paymentId());
         }
-        bookings.add(payment.paymentId(), meant, payment.status(), payment.custodianId(), payment.reference(), place);
+        bookings.add(
+            payment.paymentId(), intended, payment.status(), payment.custodianId(), payment.reference(), place);
         final boolean hasDebt = bookings.lend(accountId, assetId, takenMinor);
         if (PaymentStatus.CREDITED == payment.status())
         {
-            bookings.adjust(accountId, assetId, meant.amountMinor());
+            bookings.adjust(accountId, assetId, intended.amountMinor());
         }
         else if (PaymentStatus.COMPLETED == payment.status())
         {
-            bookings.payOut(meant);
+            bookings.payOut(intended);
         }
         else if (payment.holdsFunds())
         {

@@ -68,7 +68,7 @@ public final class Restatements
         final PaymentStatus status = CommandContext.known(PaymentStatus.values(), command.statusRaw());
         final Payment known = bookings.forgetting.recall(custody.payments().get(command.paymentId()), command);
         final boolean isSame = null != known && !known.isDeposit() &&
-            checks.means(known, command.accountId(), command.assetId(), command.amountMinor());
+            checks.namesSamePayment(known, command.accountId(), command.assetId(), command.amountMinor());
         final Version version = versions.read(command.assetId(), command.assetVersion(), isSame ? known : null);
         final int assetId = isSame ? known.instruction().assetId() : version.assetId();
         final RejectReason asset = isSame ? checks.checkCustodian(known) : checks.checkCustodian(assetId);
@@ -142,7 +142,7 @@ public final class Restatements
         final boolean hasSameDestination =
             known.address().equals(command.address()) && (command.tag().isEmpty() || known.tag().equals(command.tag()));
         return hasSameDestination && known.clientId().equals(command.clientId()) &&
-            checks.meansAmount(known.assetId(), known.feeMinor(), command.assetId(), command.feeMinor());
+            checks.namesSameAmount(known.assetId(), known.feeMinor(), command.assetId(), command.feeMinor());
     }
 
     private void restateOpen(final Payment known, final Outcome outcome, final int namedId)

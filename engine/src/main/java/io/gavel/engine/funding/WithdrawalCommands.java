@@ -82,7 +82,7 @@ public final class WithdrawalCommands
             final Payment.Instruction first = known.instruction();
             final long firstMinor = includesFee(command) ? first.withFeeMinor() : first.amountMinor();
             final boolean isSame = first.accountId() == command.accountId() &&
-                checks.meansAmount(first.assetId(), firstMinor, command.assetId(), command.amountMinor()) &&
+                checks.namesSameAmount(first.assetId(), firstMinor, command.assetId(), command.amountMinor()) &&
                 first.address().equals(command.address()) && first.tag().equals(command.tag());
             context.answer(known.paymentId(), isSame ? NONE : RejectReason.REQUEST_KEY_REUSED);
             bookings.forgetting.onRepeat(known);
@@ -170,13 +170,13 @@ public final class WithdrawalCommands
     {
         final FundingTerms terms = terms(wanted.assetId());
         final FundingDays.Day today = days.today(wanted.participantId(), wanted.assetId());
-        final RejectReason stop = checkStops(wanted);
+        final RejectReason bar = checkBars(wanted);
         // What an account owes stays in the venue.
         final long freeMinor =
             ledger.available(row(wanted)) - venue.accounts().funds().debtMinor(wanted.accountId(), wanted.assetId());
 
         return FundingTerms.NONE == terms.custodianId() ? RejectReason.FUNDING_NOT_OFFERED :
-            NONE != stop ? stop :
+            NONE != bar ? bar :
             wanted.amountMinor() < Math.max(1, terms.minimumMinor()) ? RejectReason.BELOW_MINIMUM :
             today.requests() >= REQUESTS_PER_DAY_MAX ||
                 FundingTerms.exceeds(terms.dayLimitMinor(), today.outMinor(), wanted.amountMinor()) ?
@@ -198,8 +198,8 @@ public final class WithdrawalCommands
         return Lists.all(newest, (each) -> !each.isDeposit() && (each.isOpen() || isToday(each.createdNs()))).size();
     }
 
-    // What stops a request stops the custodian from taking it too.
-    private RejectReason checkStops(final Payment.Instruction wanted)
+    // Whatever bars a request also bars the custodian from taking the withdrawal.
+    private RejectReason checkBars(final Payment.Instruction wanted)
     {
         final KillSwitches switches = venue.killSwitches();
         final Destinations.Destination destination = destinationOf(wanted);
@@ -393,10 +393,10 @@ public final class WithdrawalCommands
             }
             return venue.afterRestore().isClosed() ? venue.payoutRefusal() : debt;
         }
-        final RejectReason stop = checkStops(instruction);
+        final RejectReason bar = checkBars(instruction);
 
         return REQUESTED != withdrawal.status() ? WRONG_PAYMENT_STATUS :
-            NONE != stop ? stop :
+            NONE != bar ? bar :
             NONE != debt ? debt :
             checks.arePaymentsOwned() && FundingTerms.NONE == custody.custodianOf(instruction.assetId()) ?
                 RejectReason.FUNDING_NOT_OFFERED :

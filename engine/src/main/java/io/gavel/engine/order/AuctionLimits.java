@@ -11,7 +11,7 @@ final class AuctionLimits
     private final Allowance allowance;
     // What the order has traded, and what it had left of the worth for which it was accepted.
     private long tradedMinor;
-    private long roomMinor;
+    private long guaranteedMinor;
 
     /** @param order is filled again for each trade. */
     AuctionLimits(final Venue venue, final Order order)
@@ -24,7 +24,7 @@ final class AuctionLimits
     int allowedLots(final long priceTicks, final int lots)
     {
         tradedMinor = order.tradedMinor();
-        roomMinor = order.boundMinor;
+        guaranteedMinor = order.boundMinor;
         lookUp();
 
         return allowance.isLimited() ? allowance.lots(priceTicks * order.instrument.tickLotMinor(), lots) : lots;
@@ -34,22 +34,22 @@ final class AuctionLimits
     void onTrade(final long worthMinor)
     {
         tradedMinor = Exposures.sum(tradedMinor, worthMinor);
-        roomMinor = Math.max(0, roomMinor - worthMinor);
+        guaranteedMinor = Math.max(0, guaranteedMinor - worthMinor);
         order.noteTraded(tradedMinor);
     }
 
     /** What is left of the order could trade at its limit, so it must fit beside what has traded. */
-    boolean hasRoomForRemainder()
+    boolean coverRemainder()
     {
         lookUp();
 
-        return allowance.hasRoomFor(order.boundMinor);
+        return allowance.covers(order.boundMinor);
     }
 
     private void lookUp()
     {
         order.lookUpDayLimits(allowance);
-        allowance.keep(order.is(OrderFlags.COUNTS_STOP) ? roomMinor : 0);
-        allowance.cap(order.accountId, order.participantId(), order.instrumentId(), tradedMinor, roomMinor);
+        allowance.keep(order.is(OrderFlags.COUNTS_STOP) ? guaranteedMinor : 0);
+        allowance.cap(order.accountId, order.participantId(), order.instrumentId(), tradedMinor, guaranteedMinor);
     }
 }

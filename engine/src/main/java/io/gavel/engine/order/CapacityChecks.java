@@ -15,8 +15,8 @@ import io.gavel.venue.Feature;
 import static io.gavel.schema.RejectReason.NONE;
 
 /**
- * Checks that the venue has room for an order. Its <i>bounds</i> are the fixed sizes of its tables. Its <i>capacity</i>
- * is the memory that it may use, of which each participant gets a fair share once it runs short.
+ * Checks that the venue has room for an order. The <i>bounds</i> are the fixed sizes of the venue's tables. The
+ * <i>capacity</i> is the memory that the venue may use. Once memory runs short, each participant gets a fair share.
  */
 public final class CapacityChecks
 {
@@ -96,7 +96,7 @@ public final class CapacityChecks
             !candidate.instrument.trading().watched().hasRoomFor(owner.participantId());
     }
 
-    // The order itself, or the exit that follows it.
+    // Whether the order, or its bracket's exit, may still be open after the command.
     private boolean outlastsItsCommand(final Candidate candidate)
     {
         return candidate.mayStay() || candidate.reservesExit(venue.behaviour());

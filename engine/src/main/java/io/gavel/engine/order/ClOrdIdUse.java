@@ -14,15 +14,15 @@ import io.gavel.schema.RejectReason;
 import io.gavel.venue.Feature;
 
 /**
- * Whether a command may use its client order id, and then its use. On the day that activates behaviour 5, the ids of
- * the morning stay in the older table, and both tables are asked.
+ * Checks that a command's client order id is free, and then marks the id as used. On the day that activates behaviour
+ * 5, the ids of the morning stay in the older table, and both tables are asked.
  */
 public final class ClOrdIdUse
 {
     private final Venue venue;
     private final Admission admission;
 
-    // Of the id that was checked last, in the older table and in the newer.
+    // The id that was checked last: its hash for the older table, and its key for the newer table.
     private long hash;
     private long key;
 
@@ -45,8 +45,7 @@ public final class ClOrdIdUse
     /**
      * Checks an id that is not empty.
      *
-     * @param reusedOrderId the order that had the id before, or 0. The id counts together with it, so that too is
-     *                      accepted once.
+     * @param reusedOrderId the order that had the id before, or 0. Each such pair is accepted once.
      */
     RejectReason check(final Participant participant, final ClOrdId clOrdId, final long reusedOrderId)
     {

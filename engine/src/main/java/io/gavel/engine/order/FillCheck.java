@@ -53,9 +53,9 @@ final class FillCheck
     /**
      * Whether an order, committed and in no book, would trade so many lots at once.
      *
-     * @param roomMinor the worth that no limit takes from it.
+     * @param guaranteedMinor the worth that the order may trade whatever its limits are by now.
      */
-    boolean wouldTrade(final Order order, final int lots, final long roomMinor)
+    boolean wouldTrade(final Order order, final int lots, final long guaranteedMinor)
     {
         final int slot = order.slot;
         final Instrument ofOrder = order.instrument;
@@ -72,7 +72,7 @@ final class FillCheck
         left = orders.leavesQty(slot);
         lastTicks = ofOrder.trading().lastTicks;
         cashMinor = order.paysAsItTrades() ? venue.accounts().balances().available(orders.quoteRow(slot)) : -1;
-        order.lookUpAllowance(allowance, roomMinor);
+        order.lookUpAllowance(allowance, guaranteedMinor);
         if (dependsOnlyOnBook(slot) && book.lotsAvailable(orders.side(slot), limitTicks, lots) >= lots)
         {
             return true;
@@ -98,13 +98,13 @@ final class FillCheck
         return traded >= lots;
     }
 
-    // Whether nothing but a lack of lots could stop the match, so that it need not be tried order by order.
+    // Whether nothing but a lack of lots could end the match, so that the match need not be tried order by order.
     private boolean dependsOnlyOnBook(final int slot)
     {
-        final boolean isBoundByMeans = cashMinor >= 0 || allowance.isLimited();
+        final boolean isBoundByCashOrLimits = cashMinor >= 0 || allowance.isLimited();
         final boolean mayMeetBarred =
             massCancels.mayBar() || band.isBestInTheWay(instrument, OpenOrders.opposite(venue.orders().side(slot)));
-        return !isBoundByMeans && SelfTradePrevention.NONE == venue.orders().prevention(slot) &&
+        return !isBoundByCashOrLimits && SelfTradePrevention.NONE == venue.orders().prevention(slot) &&
             0 == instrument.trading().collar.dynamicBandBps() && !mayMeetBarred;
     }
 

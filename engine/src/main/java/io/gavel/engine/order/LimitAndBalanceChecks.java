@@ -15,8 +15,8 @@ import io.gavel.venue.Feature;
 import static io.gavel.schema.RejectReason.NONE;
 
 /**
- * Checks that an order is within its owner's means: first the risk limits, for which it asks {@link PreTradeRisk}, and
- * then the account's balance. It also finds the highest fee that the order may be charged, as a buy has to cover that.
+ * Checks an order against the risk limits, by asking {@link PreTradeRisk}, and then against the account's balance.
+ * These checks also find the order's highest fee, as a buy has to cover that fee.
  */
 final class LimitAndBalanceChecks
 {
@@ -43,11 +43,11 @@ final class LimitAndBalanceChecks
         final long heldTicks = Math.max(candidate.priceTicks, candidate.stopLimitTicks);
         final long worthMinor =
             OpenOrders.notionalMinor(instrument, Math.max(heldTicks, candidate.countedStopTicks), lots);
-        if (worthMinor < 0 || !candidate.rows.hasRoomFor(worthMinor))
+        if (worthMinor < 0 || !candidate.rows.canSum(worthMinor))
         {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        // Most orders meet none in the book, and need no look at its price.
+        // Most orders cross no resting order, so the book's best price need not be read for them.
         final boolean mayCross =
             0 == candidate.priceTicks || instrument.book().wouldMatch(candidate.side, candidate.priceTicks);
         final long wholeMinor = mayCross ? Math.max(worthMinor, worthAtOnceMinor(candidate, lots)) : worthMinor;
@@ -106,7 +106,7 @@ final class LimitAndBalanceChecks
         final long countedTicks = countsStop ? Math.max(heldTicks, countedStopTicks(candidate)) : heldTicks;
         final long addedMinor = countedTicks * instrument.tickLotMinor() * openLots - order.boundMinor;
         final boolean overflowsAtStop = countsStop && OpenOrders.notionalMinor(instrument, countedTicks, lots) < 0;
-        if (worthMinor < 0 || overflowsAtStop || !candidate.rows.hasRoomFor(addedMinor))
+        if (worthMinor < 0 || overflowsAtStop || !candidate.rows.canSum(addedMinor))
         {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
@@ -232,7 +232,7 @@ final class LimitAndBalanceChecks
         candidate.neededCashMinor += moreCashMinor;
 
         final long bothMinor = Exposures.sum(addedMinor, exitReserve.countedMinor - countedBeforeMinor);
-        if (Long.MAX_VALUE == bothMinor || !rows.hasRoomFor(bothMinor))
+        if (Long.MAX_VALUE == bothMinor || !rows.canSum(bothMinor))
         {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
@@ -253,7 +253,7 @@ final class LimitAndBalanceChecks
 
     /**
      * A market buy has no limit at which cash could be held, so this asks what it would cost in the book as that is
-     * now. A buy by amount that would spend the whole balance gets fewer lots, to leave room for its fee. Any other
+     * now. A buy by amount that would spend the whole balance gets fewer lots, to leave cash for its fee. Any other
      * kind of order passes.
      */
     RejectReason checkMarketBuy(final Candidate candidate)

@@ -18,9 +18,9 @@ import io.gavel.venue.Feature;
 import static io.gavel.schema.RejectReason.NONE;
 
 /**
- * Checks an order against its market as that is now: the trading phase, the price collar, the best prices and the last
- * one. Some orders leave a term to the market, such as the first stop price of a trailing stop. These checks fill it
- * in.
+ * Checks an order against the present state of its market: the trading phase, the price collar, the best prices and the
+ * last trade's price. Some orders leave a term to the market, such as the first stop price of a trailing stop. These
+ * checks fill that term in.
  */
 final class MarketChecks
 {
@@ -104,7 +104,7 @@ final class MarketChecks
         }
     }
 
-    /** Passes a price of 0, which means that none is given. */
+    /** Passes a price of 0, which stands for no price. */
     static RejectReason checkCollar(final Instrument instrument, final long priceTicks)
     {
         return isOutsideCollar(instrument, priceTicks) ? RejectReason.PRICE_OUTSIDE_COLLAR : NONE;

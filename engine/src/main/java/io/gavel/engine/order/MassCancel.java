@@ -21,7 +21,7 @@ public final class MassCancel
     public Side side = Side.NULL_VAL;
     public ExecType execType = ExecType.CANCELED;
     public CancelReason reason = CancelReason.MASS_CANCEL;
-    /** Orders that were accepted at or before this event are meant. */
+    /** Orders that were accepted at or before this event are covered. */
     public long untilSeq;
     /** Slot at which it goes on. */
     public int cursor;
@@ -71,7 +71,7 @@ public final class MassCancel
         return this;
     }
 
-    /** Whether it means the orders for the day of each instrument whose day has ended since they were accepted. */
+    /** Whether it covers the orders for the day of each instrument whose day has ended since they were accepted. */
     boolean isDayEnd()
     {
         return CancelReason.DAY_ENDED == reason;

@@ -82,7 +82,7 @@ final class Match implements MatchListener
                 " lots, the order has " + order.leavesQty());
         }
         // The remainder could trade at its limit later, so it must fit the limits beside what has traded.
-        if (CancelReason.NONE == endReason && !allowance.hasRoomFor(order.boundMinor))
+        if (CancelReason.NONE == endReason && !allowance.covers(order.boundMinor))
         {
             return CancelReason.DAY_LIMIT;
         }

@@ -54,7 +54,7 @@ final class Matcher
             return;
         }
         // Read first, as a triggered stop binds another worth.
-        final long guaranteedMinor = isWithinDayLimits ? order.boundMinor : order.stopRoomMinor();
+        final long guaranteedMinor = isWithinDayLimits ? order.boundMinor : order.guaranteedMinor();
         if (needsNoParking || !parkOrTrigger(order))
         {
             tradeWithTriggeredStops(order, guaranteedMinor);
@@ -75,7 +75,7 @@ final class Matcher
         {
             pauses.onPauseDue(exit.instrument);
         }
-        final long guaranteedMinor = exit.stopRoomMinor();
+        final long guaranteedMinor = exit.guaranteedMinor();
         if (parkOrTrigger(exit))
         {
             return;
@@ -195,7 +195,7 @@ final class Matcher
         {
             return endReason;
         }
-        if (restsInPause && !match.allowance.hasRoomFor(order.boundMinor) &&
+        if (restsInPause && !match.allowance.covers(order.boundMinor) &&
             venue.behaviour().has(Feature.WORTH_LIMITS))
         {
             return CancelReason.DAY_LIMIT;
@@ -238,7 +238,7 @@ final class Matcher
     {
         for (int slot = triggeredStops.poll(); Orders.NIL != slot; slot = triggeredStops.poll())
         {
-            final long guaranteedMinor = triggered.take(slot).stopRoomMinor();
+            final long guaranteedMinor = triggered.take(slot).guaranteedMinor();
             openOrders.trigger(triggered);
             if (CancelReason.VOLATILITY_PAUSE == trade(triggered, guaranteedMinor))
             {

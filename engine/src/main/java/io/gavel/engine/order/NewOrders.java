@@ -9,7 +9,7 @@ import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdStatus;
 import io.gavel.schema.RejectReason;
 
-/** Commits a new order that has passed its checks, or reports one that has not. A bracket's exit is one too. */
+/** Commits a new order that has passed its checks, or reports a rejected order. A bracket's exit is a new order too. */
 final class NewOrders
 {
     private final Venue venue;
@@ -32,7 +32,7 @@ final class NewOrders
     /**
      * Writes the order's record, holds its cash or shares, and emits its report NEW.
      *
-     * @return the order, which is in no book yet. It is valid until the next call.
+     * @return the order, which is in no book yet. The object is valid until the next call.
      */
     Order accept(final Candidate candidate, final Participant owner, final Connection connection, final long clientSeq)
     {
@@ -56,7 +56,7 @@ final class NewOrders
         return order;
     }
 
-    // Emits OrderTerms if the report has no fields for some of them.
+    // Emits OrderTerms if the report has no fields for some of the terms.
     private void writeRareTerms(final Candidate candidate, final int slot)
     {
         orders.instruct(slot, venue.timeNs(), candidate.stopTicks, candidate.trail(), candidate.stopLimitTicks,
@@ -76,7 +76,9 @@ final class NewOrders
         }
     }
 
-    /** Writes the report REJECTED. The caller may add to it, and has to end it by {@link ReportEncoder#end}. */
+    /**
+     * Writes the report REJECTED. The caller may add fields, and has to end the report by {@link ReportEncoder#end}.
+     */
     void beginRejection(
         final Candidate candidate, final Participant owner, final Connection connection, final long clientSeq,
         final RejectReason reason)

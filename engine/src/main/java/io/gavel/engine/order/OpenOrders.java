@@ -24,9 +24,9 @@ import static io.gavel.engine.order.OrderFlags.PEAK_GONE;
 import static io.gavel.engine.order.OrderFlags.WATCHED;
 
 /**
- * How orders come to rest in a book, or to wait outside of it, and leave it otherwise than by trading; and what they
- * bind: balances, and room within limits. A limit buy holds its price by its open quantity and the highest fee that it
- * may meet, in the quote asset; a buy without a limit holds nothing; a sell holds its quantity in the base asset.
+ * Rests orders in a book, parks them outside it, and ends them. It also keeps what an open order <i>binds</i>: a held
+ * part of a balance, and a part of the exposures that limits count. A limit buy holds its worth and its highest fee, in
+ * the quote asset. A buy without a limit holds nothing. A sell holds its quantity, in the base asset.
  */
 public final class OpenOrders
 {
@@ -70,13 +70,13 @@ public final class OpenOrders
         taken = new Order(venue);
     }
 
-    /** What the book shows of an order: 0 where it waits outside of it. */
+    /** The lots that the book shows of an order: 0 if the order waits outside the book. */
     int shownLots(final Order order)
     {
         return Orders.PLACE_BOOK == order.place() && !order.is(PEAK_GONE) ? pool.leavesLots(order.slot) : 0;
     }
 
-    /** Rests what is open of an order at the tail of its level, the peak of an iceberg shown. Emits OrderAdded. */
+    /** Rests an order's open lots at the tail of its price level. An iceberg shows its peak. Emits OrderAdded. */
     void rest(final Order order)
     {
         final int shown =
@@ -86,7 +86,7 @@ public final class OpenOrders
         indicatives.touch(order.instrument);
     }
 
-    /** Puts an order into the book, among the stops, or among those for the close, and lists it. Emits nothing. */
+    /** Puts an order into the book, the stop orders or the orders for the close, and lists it. Emits nothing. */
     void put(final Order order, final int place, final int lots)
     {
         final Instrument instrument = order.instrument;
@@ -131,7 +131,7 @@ public final class OpenOrders
         return instrument.trading().stops().canRest(stopSide(awaitsRise), stopTicks);
     }
 
-    // What waits for a higher price lies among the sells: the best is the first to be reached then.
+    // A stop order that waits for a higher price is kept on the sell side, so the best one is reached first.
     private static Side stopSide(final boolean awaitsRise)
     {
         return awaitsRise ? Side.SELL : Side.BUY;
@@ -149,11 +149,11 @@ public final class OpenOrders
         return Side.BUY == side ? Side.SELL : Side.BUY;
     }
 
-    /** Puts an order back as a snapshot has it, after everything else of it: what it holds is in the ledger already. */
+    /** The last step in loading an order from a snapshot. The ledger has the order's hold already. */
     public void restore(final int slot, final int hiddenLots)
     {
         final Order order = taken.take(slot);
-        // Its held part stays as it is, so only the exposures change.
+        // The order's hold stays as it is, so only the exposures change.
         order.boundLots = 0;
         order.boundMinor = 0;
         hold(order);
@@ -161,8 +161,8 @@ public final class OpenOrders
     }
 
     /**
-     * Has the stops that were accepted under older rules count against limits too, so that they have their room. One
-     * whose worth can't be added up stays without.
+     * Has the stops that were accepted under older rules count against limits too, so that their worth is guaranteed. A
+     * stop whose worth would overflow the sum is left out.
      */
     public void countWaitingStops()
     {
@@ -175,7 +175,7 @@ public final class OpenOrders
                 final Order stop = taken.take(slot);
                 final long worthMinor = notionalMinor(stop.instrument, orders.stopTicks(slot), stop.orderQty);
                 stop.rows(rows);
-                if (worthMinor >= 0 && rows.hasRoomFor(worthMinor))
+                if (worthMinor >= 0 && rows.canSum(worthMinor))
                 {
                     orders.countedStopTicks(slot, orders.stopTicks(slot));
                     orders.flags(slot, orders.allFlags(slot) | OrderFlags.COUNTS_STOP);
@@ -186,7 +186,7 @@ public final class OpenOrders
         }
     }
 
-    /** Takes an order out of where it is; it stays among the open ones, and what it binds stays bound. */
+    /** Takes an order out of its book. The order stays open, and keeps its hold and its exposures. */
     void unlink(final Order order)
     {
         if (Orders.PLACE_NONE == order.place())
@@ -212,7 +212,7 @@ public final class OpenOrders
             Orders.PLACE_STOPS == order.place() ? instrument.trading().stops() : instrument.trading().atClose();
     }
 
-    /** An order is open for fewer lots, and keeps its place: what it hides goes first. Emits OrderReduced. */
+    /** Lowers an order in its place. An iceberg loses its hidden lots first. Emits OrderReduced. */
     void reduce(final Order order)
     {
         // A watched stop waits in no book.
@@ -225,7 +225,7 @@ public final class OpenOrders
         indicatives.touch(order.instrument);
     }
 
-    /** The book shows fewer lots of an order. Emits OrderReduced, or OrderDeleted where it shows none any more. */
+    /** The book shows fewer lots of an order. Emits OrderReduced, or OrderDeleted if no lots are shown now. */
     void tellLess(final Order order, final int less, final int shown)
     {
         if (less > 0 && shown > 0)
@@ -286,8 +286,8 @@ public final class OpenOrders
     }
 
     /**
-     * Ends an order that is open, wherever it is. Emits the report, ORDER_STATUS for the connection that entered the
-     * order where another one is told, and OrderDeleted where it was in the book.
+     * Ends an open order, and sends the report to the connection that is to be told. If another connection has entered
+     * the order, that connection gets ORDER_STATUS. Emits OrderDeleted if the order was in the book.
      */
     void end(
         final Order order, final Connection told, final long clientSeq, final ExecType type, final CancelReason reason)
@@ -304,13 +304,13 @@ public final class OpenOrders
         pool.free(order.slot);
     }
 
-    /** Ends an order that is open, of the venue's own accord: its owner alone is told. */
+    /** Ends an open order without a command. Only the connection that entered the order is told. */
     void end(final Order order, final ExecType type, final CancelReason reason)
     {
         end(order, owner(order), 0, type, reason);
     }
 
-    /** The same for an order that nobody works on. */
+    /** The same for a caller that has only the order's slot. */
     void end(final int slot, final ExecType type, final CancelReason reason)
     {
         end(taken.take(slot), type, reason);
@@ -323,7 +323,7 @@ public final class OpenOrders
         pool.free(order.slot);
     }
 
-    /** Takes an order that is done out of the open ones, where it is among them. Each order ends here, once. */
+    /** Takes an ended order out of the open orders, if it was ever listed. Each order passes here once. */
     void delist(final Order order, final CancelReason reason)
     {
         if (order.is(OF_BRACKET))
@@ -398,7 +398,7 @@ public final class OpenOrders
             -1 : notionalMinor;
     }
 
-    /** Has an order bind what is open of it, with its terms as they are now. */
+    /** Sets an order's hold and exposures to what its open lots need at its present terms. */
     void hold(final Order order)
     {
         final int lotsBefore = order.boundLots;
@@ -408,7 +408,7 @@ public final class OpenOrders
         bind(order, order.boundLots - lotsBefore, order.boundMinor - minorBefore, order.heldMinor - heldBefore);
     }
 
-    /** Gives an order another limit, quantity or highest fee, and has it bind what it needs then. */
+    /** Gives an order another limit, quantity or highest fee, and adjusts its hold and exposures. */
     void changeTerms(final Order order, final long priceTicks, final int lots, final int feeRate)
     {
         releaseExit(order);
@@ -462,7 +462,7 @@ public final class OpenOrders
     }
 
     /**
-     * Lots of an order trade: frees what it held for them, and counts them as traded today instead of open. The caller
+     * Releases the hold for an order's traded lots, and counts those lots as traded today instead of open. The caller
      * calls {@link #reserveExit} once the order has its proceeds.
      */
     void onTrade(final Order order, final int lots, final long notionalMinor)
@@ -491,7 +491,7 @@ public final class OpenOrders
         return lotMinor + (0 == rate ? 0 : FeeSchedule.feeMinor(lotMinor, rate) + 1);
     }
 
-    /** What an order is charged: millionths, never above what was the highest rate when it was entered. */
+    /** An order's fee rate in millionths. It never exceeds the highest rate at the time of the order's entry. */
     int feeRate(final Order order, final int kind)
     {
         return Math.min(

@@ -15,10 +15,10 @@ import io.gavel.schema.Side;
 import io.gavel.venue.Feature;
 
 /**
- * An order that a command works on. Its record is read once into fields, because each later look at a field costs one
- * instruction and each look at the record a dozen. Whatever changes the order changes its record in {@link Orders} too,
- * so the record is always true. An instance is filled again and again. It is stale once the order was changed by its
- * slot, or through another instance.
+ * An order that a command works on. The order's record in {@link Orders} is read once into these fields, because
+ * reading a field costs one instruction, and reading the record a dozen. Each change goes to the record too, so the
+ * record is always true. An instance is filled again and again, and is stale once the order was changed through its
+ * slot or another instance.
  */
 public final class Order
 {
@@ -29,8 +29,8 @@ public final class Order
     int accountId;
     int flags;
     /**
-     * Whether it is a limit order for the day, until cancelled, or to trade at once, with no other term than self-trade
-     * prevention. Nearly all are, and they skip each rule about the other terms.
+     * Whether this is a limit order for the day, until cancelled, or to trade at once, with no other term than
+     * self-trade prevention. Nearly all orders are plain, and skip each rule about the other terms.
      */
     boolean isPlain;
     long priceTicks;
@@ -43,7 +43,7 @@ public final class Order
     int accountExposure;
     int participantExposure;
     long clOrdIdWord;
-    // What it binds: the lots and their worth in the exposures, and its held part of a balance.
+    // What the order binds: lots and their worth in the exposures, and a held part of a balance.
     int boundLots;
     long boundMinor;
     long heldMinor;
@@ -59,14 +59,14 @@ public final class Order
         pool = venue.pool();
     }
 
-    /** Takes an order that binds what is open of it, as each does once it is accepted. */
+    /** Fills the fields from an accepted order's record. Such an order binds all its open lots. */
     Order take(final int ofSlot)
     {
         takeRecord(ofSlot);
         return takeOtherFields();
     }
 
-    /** The first half of {@link #take}: it then has all that says where in memory the rest is. */
+    /** The first half of {@link #take}. It reads the fields by which {@link ReadAhead} finds the order's other rows. */
     void takeRecord(final int ofSlot)
     {
         slot = ofSlot;
@@ -87,7 +87,7 @@ public final class Order
         return this;
     }
 
-    /** Takes a new order in a free slot, which binds nothing yet. {@link Orders#write} then makes its record. */
+    /** Begins a new order in a free slot. The order binds nothing yet, and {@link Orders#write} makes its record. */
     void takeNew(final int ofSlot, final Participant participant, final OrderRows rows, final int newFlags)
     {
         slot = ofSlot;
@@ -112,7 +112,7 @@ public final class Order
         heldMinor = 0;
     }
 
-    /** Reads the record again, after something rare was changed there. */
+    /** Reads the record again, after a rare term was changed there. */
     void readAgain()
     {
         read();
@@ -125,7 +125,7 @@ public final class Order
         return instrumentAndOwner;
     }
 
-    /** Tells where its balances and exposures are. */
+    /** Tells where the order's balances and exposures are. */
     void rows(final OrderRows into)
     {
         into.quote = quoteRow;
@@ -138,7 +138,7 @@ public final class Order
         into.instrument = instrument;
     }
 
-    /** Works out what it binds for so many lots. The ledger and the exposures are the caller's to change. */
+    /** Works out what the order binds for so many lots. The caller changes the ledger and the exposures. */
     void noteBound(final int lots)
     {
         if (!isPlain)
@@ -161,8 +161,8 @@ public final class Order
         heldMinor = OpenOrders.heldMinor(isBuy(), instrument, ticks, boundLots, feeRate);
     }
 
-    /** The worth that it may trade whatever the limits are by now: what a stop counts for, and else 0. */
-    long stopRoomMinor()
+    /** The worth that a stop order may trade whatever the limits are by now. Other orders have 0. */
+    long guaranteedMinor()
     {
         return is(OrderFlags.COUNTS_STOP) ? boundMinor : 0;
     }
@@ -173,22 +173,23 @@ public final class Order
     }
 
     /**
-     * Looks up what it may trade as an aggressor.
+     * Looks up what the order may trade as an aggressor.
      *
-     * @param roomMinor what no limit takes from it.
+     * @param guaranteedMinor the worth that the order may trade whatever its limits are by now.
      */
-    void lookUpAllowance(final Allowance allowance, final long roomMinor)
+    void lookUpAllowance(final Allowance allowance, final long guaranteedMinor)
     {
         lookUpDayLimits(allowance);
         // A plain order has just been checked against its cap, at the best price that it can get.
         if (!isPlain)
         {
-            allowance.keep(roomMinor);
-            allowance.cap(accountId, participantId(), instrumentId(), tradedMinor(), Math.max(roomMinor, boundMinor));
+            allowance.keep(guaranteedMinor);
+            allowance.cap(
+                accountId, participantId(), instrumentId(), tradedMinor(), Math.max(guaranteedMinor, boundMinor));
         }
     }
 
-    /** What its trades count for against its cap. A buy that got better prices than its limit counts at that limit. */
+    /** The worth of the order's trades, as its cap counts them: a buy counts at its limit even at better prices. */
     long tradedMinor()
     {
         return 0 == cumQty ? 0 : Exposures.sum(orders.surplusMinor(slot), tradedAtLimitMinor());
@@ -209,7 +210,7 @@ public final class Order
         return priceTicks * instrument.tickLotMinor() * cumQty;
     }
 
-    /** Sets its limit, what is ordered in all, and the most that it may be charged. */
+    /** Sets the order's limit, its whole quantity, and its highest fee rate. */
     void terms(final long ticks, final int lots, final int rate)
     {
         orders.terms(slot, ticks, lots, rate);
@@ -231,7 +232,7 @@ public final class Order
         orders.flags(slot, flags);
     }
 
-    /** Gives it its first place, and enters it among the open orders. */
+    /** Gives the order its first place, and lists it among the open orders. */
     void list(final int place)
     {
         assert isCurrent() : "another instance has changed the order in slot " + slot;
@@ -240,7 +241,7 @@ public final class Order
         countOpen(1);
     }
 
-    /** Takes it out of the open orders. */
+    /** Takes the order out of the open orders. */
     void delist()
     {
         assert isCurrent() : "another instance has changed the order in slot " + slot;
@@ -268,7 +269,7 @@ public final class Order
         return orders.allFlags(slot) == flags && orders.leavesQty(slot) == leavesQty();
     }
 
-    /** Whether it has any of these {@link OrderFlags}. */
+    /** Whether the order has any of these {@link OrderFlags}. */
     boolean is(final int flag)
     {
         return 0 != (flags & flag);
@@ -289,13 +290,13 @@ public final class Order
         return OrderFlags.side(flags);
     }
 
-    /** The price at which it would be held with a limit: that, or the higher one of its two. */
+    /** The price at which cash is held for a limit: the limit itself, or the higher of an order's two limits. */
     long heldTicks(final long limitTicks)
     {
         return !isPlain && OrderFlags.isOneCancelsOther(flags) ? orders.heldTicks(slot, limitTicks) : limitTicks;
     }
 
-    /** The worst price at which it may trade. */
+    /** The worst price at which the order may trade. */
     long worstTicks()
     {
         if (0 != priceTicks)
@@ -305,13 +306,13 @@ public final class Order
         return isBuy() ? Limits.PRICE_TICKS_MAX : 1;
     }
 
-    /** Whether each fill is bounded by the cash that is available then: its own cost, or that of its exit. */
+    /** Whether the available cash bounds each fill, as nothing is held for the fill's cost or for its exit. */
     boolean paysAsItTrades()
     {
         return 0 == priceTicks && (isBuy() || is(OrderFlags.RESERVES_EXIT));
     }
 
-    /** The row that it holds something of: the quote asset's for a buy, the base asset's for a sell. */
+    /** The balance in which the order has a hold: the quote asset's for a buy, the base asset's for a sell. */
     int heldRow()
     {
         return quoteRow ^ (quoteRow ^ baseRow) & -(flags & OrderFlags.IS_SELL);
@@ -341,7 +342,7 @@ public final class Order
         return instrument.instrumentId();
     }
 
-    /** Whose it is, whoever entered it. */
+    /** The order's owner, also if a gateway has entered the order. */
     public int participantId()
     {
         return owner.participantId();
@@ -352,7 +353,7 @@ public final class Order
         return accountId;
     }
 
-    /** Handle of the connection that entered it. */
+    /** Handle of the connection that entered the order. */
     public int connection()
     {
         return connection;
@@ -397,7 +398,7 @@ public final class Order
         return orders.parties(slot, into);
     }
 
-    /** The first word of the client's id, which is all of most. */
+    /** The first eight bytes of the client order id. Most ids are no longer. */
     public long clOrdIdWord()
     {
         return clOrdIdWord;

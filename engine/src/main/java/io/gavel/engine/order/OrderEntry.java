@@ -71,7 +71,8 @@ public final class OrderEntry
         RejectReason reason = admitAndCheck(command, owner, connection);
         if (NONE != reason || command.isNumberedTry())
         {
-            // Other clusters may have the funds that it lacks. On a venue of one cluster, the reason stays as it is.
+            // Other clusters may have the funds that the order lacks. On a venue of one cluster, the reason stays as it
+            // is.
             reason = otherClusters.review(reason, command, connection, needs);
         }
         if (NONE != reason)
@@ -84,7 +85,7 @@ public final class OrderEntry
         idUse.use(owner, candidate.instrument);
         if (0 != candidate.reusedOrderId)
         {
-            // It takes the client order id of an ended order, which it may do only once.
+            // The order takes over the client order id of an ended order. That is allowed only once.
             idUse.usePair(owner, candidate.clOrdId, candidate.reusedOrderId);
         }
         final Order order = newOrders.accept(candidate, owner, connection, command.clientSeq());
@@ -106,8 +107,8 @@ public final class OrderEntry
         }
     }
 
-    // Two things change before the checks, whatever those find: the order counts against the order rates, and a venue
-    // that is nearly full frees the account's empty balances for it.
+    // Two things change before the checks, whatever the checks find. The order counts against the order rates. And a
+    // nearly full venue frees the account's empty balances, to make room for the order's rows.
     private RejectReason admitAndCheck(
         final InboundMessage command, final Participant owner, final Connection connection)
     {
@@ -133,8 +134,8 @@ public final class OrderEntry
         return !ownsAccount || venue.accountLimits().acquire((int)candidate.accountId, venue.timeNs());
     }
 
-    // The first check that fails gives the reason. None changes the venue. They are in one long method, so that the JIT
-    // compiles it by itself: inlined together with the commit, they exceed how much it inlines.
+    // The first check that fails gives the reason. No check changes the venue. This is one long method, so that the JIT
+    // compiles it by itself: the checks and the commit together exceed how much the JIT inlines.
     private RejectReason check(
         final InboundMessage command, final Participant owner, final Connection connection, final boolean ownsAccount)
     {
@@ -151,7 +152,7 @@ public final class OrderEntry
         {
             return RejectReason.DEADLINE_PASSED;
         }
-        // A sender may say which symbol it means by an id. That symbol may have gone to another instrument since.
+        // A sender may name the symbol that it expects behind an id. The symbol may have gone to another id since.
         if (command.hasClaims() && command.namesFormerBearer(venue.assets().symbols(), venue.instruments().symbols()))
         {
             return RejectReason.INSTRUMENT_CHANGED;
@@ -208,7 +209,7 @@ public final class OrderEntry
     }
 
     // An order may name the id that its sender expects for the next corporate action, so that it does not trade at a
-    // price from before a split. A negative id also means the actions that an asset has had on other clusters.
+    // price from before a split. A negative id also covers the actions that an asset has had on other clusters.
     private boolean hasMissedCorporateAction()
     {
         final boolean countsOtherClusters = candidate.nextActionId < 0 && venue.behaviour().has(Feature.WHOLE_MOVES);
@@ -237,7 +238,8 @@ public final class OrderEntry
         {
             return reason;
         }
-        // A market buy usually just stops where its cash ends. One whose sender could bring more cash is asked first.
+        // A market buy usually just ends where its cash does. Its cost is checked first if the sender asks for that, or
+        // could bring more cash.
         return candidate.areFundsRequired || candidate.mayFetchFunds ?
             limitsAndBalances.checkMarketBuy(candidate) : NONE;
     }

@@ -34,7 +34,7 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
     /** No order. */
     public static final int NIL = OrderPool.NIL;
 
-    /** Of no book: an order that was accepted or triggered by the command that is being executed. */
+    /** In no book: an order that was accepted or triggered by the command that is being executed. */
     public static final int PLACE_NONE = 0;
     public static final int PLACE_BOOK = 1;
     /** Of a stop order that waits for its price. */
@@ -189,7 +189,7 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         return chunks[chunk];
     }
 
-    /** Fills in what an order has of its record, and gives its instrument and its owner as one number. */
+    /** Copies a record into an {@link Order}, and gives the instrument and the owner as one number. */
     long read(final int slot, final Order order)
     {
         final int[] record = chunk(slot);
@@ -287,13 +287,13 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         return 0 != getRare(slot, SECOND_OF_PARTIES);
     }
 
-    /** Sets its limit and what is ordered, filled part included. */
+    /** Sets an order's limit and its whole quantity, filled part included. */
     public void terms(final int slot, final long priceTicks, final int orderQty)
     {
         terms(slot, priceTicks, orderQty, feeRate(slot));
     }
 
-    /** The same, and what it may be charged at most. */
+    /** Also sets the order's highest fee rate. */
     void terms(final int slot, final long priceTicks, final int orderQty, final int feeRate)
     {
         final int[] record = chunk(slot);
@@ -334,13 +334,13 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         record[at + CUM_QTY] = cum;
     }
 
-    /** Enters an order that stays among the open ones. */
+    /** Lists an order among the open orders. */
     public void open(final int slot)
     {
         open(slot, allFlags(slot) | LISTED);
     }
 
-    /** The same, and sets all its flags. */
+    /** Lists an order among the open orders, and sets all its flags. */
     void open(final int slot, final int flags)
     {
         // Each order of a chain that is passed over is a record to wait for: half of the buckets stay empty.
@@ -355,7 +355,7 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         openDayCount += OrderFlags.endsWithDay(flags) ? 1 : 0;
     }
 
-    /** Takes an order that is done out of the open ones. */
+    /** Takes an ended order out of the open orders. */
     public void close(final int slot)
     {
         final int[] record = chunk(slot);
@@ -378,7 +378,7 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
     {
         final int hash = (int)clOrdId.hash();
         final int head = buckets[bucket(hash)];
-        // The bits tell of most new ids that they are not there, with no record to wait for.
+        // The bucket's bits rule out most new ids, so no record has to be read for those.
         int slot = 0 == (head & bit(hash)) ? NIL : head & SLOT_MASK;
         while (NIL != slot &&
             (get(slot, CL_ORD_ID_HASH) != hash || participantId(slot) != participantId || !isNamed(slot, clOrdId)))
@@ -528,7 +528,7 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         return into;
     }
 
-    /** The event by which it was accepted. */
+    /** The event by which the order was accepted. */
     @Override
     public long entrySeq(final int slot)
     {
@@ -568,13 +568,13 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         return get(slot, ORDER_QTY) - get(slot, CUM_QTY);
     }
 
-    /** Handle of the connection that entered it. */
+    /** Handle of the connection that entered the order. */
     public int connection(final int slot)
     {
         return get(slot, CONNECTION);
     }
 
-    /** Whose it is, whoever entered it. */
+    /** The order's owner, also if a gateway has entered the order. */
     @Override
     public int participantId(final int slot)
     {
@@ -616,7 +616,7 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         return get(slot, PARTICIPANT_EXPOSURE);
     }
 
-    /** Most that it may be charged: millionths of what it trades. */
+    /** The order's highest fee rate, in millionths of the traded worth. */
     public int feeRate(final int slot)
     {
         return (int)(getLong(slot, IDS_AND_FEE) >> FEE_SHIFT);
@@ -899,7 +899,7 @@ public final class Orders implements ExpiryQueue.Terms, WatchedOrders.Terms
         return 0 != (flags(slot) & WATCHED);
     }
 
-    /** Where it is: one of the places above. */
+    /** Where the order is: one of the PLACE constants. */
     public int place(final int slot)
     {
         return OrderFlags.place(flags(slot));

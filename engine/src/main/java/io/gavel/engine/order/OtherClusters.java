@@ -36,7 +36,7 @@ public interface OtherClusters
     /** An order that is not plain has become open or has ended. A stop's cash must stay here. Alone: nothing. */
     void onRareOrderListed(int slot, boolean isListed);
 
-    /** A mass cancel also means the orders whose senders are still bringing funds. Alone: nothing. */
+    /** A mass cancel also covers the orders whose senders are still bringing funds. Alone: nothing. */
     void onMassCancel(MassCancel massCancel);
 
     /** The end of an auction does the same to such orders if they were only for that auction. Alone: nothing. */

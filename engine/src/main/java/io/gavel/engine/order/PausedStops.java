@@ -50,7 +50,7 @@ final class PausedStops
         final Instrument instrument = order.instrument;
         final long wholeMinor = OpenOrders.notionalMinor(instrument, limitTicks, order.orderQty);
         order.rows(rows);
-        if (wholeMinor < 0 || !rows.hasRoomFor(wholeMinor) || !instrument.book().canRest(order.side(), limitTicks))
+        if (wholeMinor < 0 || !rows.canSum(wholeMinor) || !instrument.book().canRest(order.side(), limitTicks))
         {
             return false;
         }
@@ -58,6 +58,6 @@ final class PausedStops
         final boolean isPaidFor =
             !order.isBuy() || neededMinor - order.heldMinor <= venue.accounts().balances().available(order.quoteRow);
 
-        return isPaidFor && allowance.hasRoomFor(instrument.notionalMinor(limitTicks, order.leavesQty()));
+        return isPaidFor && allowance.covers(instrument.notionalMinor(limitTicks, order.leavesQty()));
     }
 }

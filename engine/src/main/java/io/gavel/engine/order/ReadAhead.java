@@ -19,7 +19,7 @@ final class ReadAhead
     private final Venue venue;
     private final OrderPool pool;
     private final Exposures accountExposures;
-    // Keeps the compiler from leaving the reads out. It has no meaning.
+    // Keeps the compiler from leaving the reads out. The value has no meaning.
     private long sum;
 
     ReadAhead(final Venue venue)
@@ -36,8 +36,8 @@ final class ReadAhead
     }
 
     /**
-     * What a new order needs. Its side and price may be any. The rows are guessed, as a search would have the processor
-     * guess a branch, and go back where that is wrong.
+     * What a new order needs. The side and the price are not checked yet. The rows are guessed, as a search would have
+     * the processor guess a branch, and go back if the guess is wrong.
      */
     void newOrder(final Candidate candidate, final int participantId)
     {
@@ -54,7 +54,7 @@ final class ReadAhead
             instrument.book().readAhead(candidate.side, candidate.priceTicks);
     }
 
-    /** What an order needs to be cancelled, or to take another price where that is not 0. */
+    /** What an order needs to be cancelled, or to take another price if priceTicks is not 0. */
     void openOrder(final Order order, final long priceTicks)
     {
         final OrderBook book = order.instrument.book();

@@ -127,13 +127,13 @@ public final class Replaces
         return passes ? NONE : RejectReason.RATE_EXCEEDED;
     }
 
-    // The first check that fails gives the reason. None changes the venue. They are in one long method, so that the JIT
-    // compiles it by itself: inlined together with the commit, they make a replace about 5 % slower.
+    // The first check that fails gives the reason. No check changes the venue. This is one long method, so that the JIT
+    // compiles it by itself: inlined together with the commit, the checks make a replace about 5 % slower.
     private RejectReason check(
         final InboundMessage command, final Participant owner, final Connection connection, final boolean isFound)
     {
         final RejectReason ofId = checkNewId(owner);
-        // Who has no room for further ids may still lower his orders, and a little room is kept for that.
+        // A participant without room for further ids may still reduce orders. A little room is kept for those ids.
         final boolean mayOnlyReduce = RejectReason.CL_ORD_IDS_FULL == ofId && admission.hasRoomForIdOfReduction(owner);
         if (NONE != ofId && !mayOnlyReduce)
         {
@@ -157,7 +157,7 @@ public final class Replaces
         candidate.instrument = order.instrument;
         if (endsOrder())
         {
-            // That is allowed whenever a cancel is.
+            // Ending an order is allowed whenever a cancel is.
             candidate.isReduction = false;
             candidate.feeRate = order.feeRate;
             return NONE;
@@ -165,7 +165,7 @@ public final class Replaces
         final boolean lowersOnlyQuantity = candidate.lowersOnlyQuantity(orders);
         if (lowersOnlyQuantity && venue.behaviour().has(Feature.FREE_REDUCTIONS))
         {
-            // So is this, as it cancels a part.
+            // So is a reduction, as it cancels a part of the order.
             candidate.isReduction = true;
             candidate.feeRate = order.feeRate;
             return NONE;
@@ -328,7 +328,7 @@ public final class Replaces
         }
     }
 
-    // Emits OrderTerms if the report has no fields for some of them.
+    // Emits OrderTerms if the report has no fields for some of the terms.
     private void writeRareTerms(final int slot)
     {
         orders.displayQty(slot, (int)candidate.displayLots);

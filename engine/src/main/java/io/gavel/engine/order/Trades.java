@@ -12,7 +12,7 @@ import io.gavel.engine.trade.Trade;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.Liquidity;
 
-/** Carries trades out: settles them, counts them, publishes them, and tells both owners. */
+/** Settles a trade, counts it in the day's figures, publishes it, and tells both orders' owners. */
 final class Trades
 {
     private final Venue venue;
@@ -70,8 +70,8 @@ final class Trades
         }
     }
 
-    // What is shown afterwards: 0 where it is done, and out of the book, or an iceberg's peak is gone. Then all of its
-    // rest goes on trading in its place, without being shown.
+    // Gives the lots that the book shows afterwards: 0 for a filled order, and for an iceberg whose peak is gone. That
+    // iceberg's hidden lots go on trading in its place.
     private int takeOut(final Order order, final int lots)
     {
         final int shown = Math.max(0, openOrders.shownLots(order) - lots);

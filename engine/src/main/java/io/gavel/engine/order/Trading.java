@@ -257,7 +257,7 @@ public final class Trading
         if (order.leavesQty() > 0)
         {
             limits.onTrade(tradeMinor);
-            if (!limits.hasRoomForRemainder())
+            if (!limits.coverRemainder())
             {
                 openOrders.end(order, ExecType.CANCELED, CancelReason.DAY_LIMIT);
             }

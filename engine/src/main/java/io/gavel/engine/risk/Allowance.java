@@ -7,7 +7,7 @@ import io.gavel.venue.Feature;
 
 /**
  * The worth that an order may still trade within the limits of its account and its participant: those of the day, and
- * the cap on one order. It matters where an order trades at another price than the one at which it was checked.
+ * the cap on one order. This matters if an order trades at another price than it was checked at.
  */
 public final class Allowance
 {
@@ -21,7 +21,7 @@ public final class Allowance
         this.venue = venue;
     }
 
-    /** Looks up what the day's limits leave an order that is committed, and itself takes ownMinor of the open worth. */
+    /** Looks up what the day's limits leave a committed order, whose own part of the open worth is ownMinor. */
     public void begin(
         final int accountId, final int accountRow, final int participantId, final int participantRow,
         final int instrumentId, final long ownMinor)
@@ -51,42 +51,42 @@ public final class Allowance
     {
         final WorthLimits limits =
             venue.worthLimits(exposures == venue.accountExposures() ? Scope.ACCOUNT : Scope.PARTICIPANT);
-        final long roomMinor = limits.roomMinor(exposures.owner(row), limits.assetOf(row), WorthType.MAX_DAY_WORTH);
-        leftMinor = Math.min(leftMinor, Exposures.sum(roomMinor, ownMinor));
+        final long dayLeftMinor = limits.leftMinor(exposures.owner(row), limits.assetOf(row), WorthType.MAX_DAY_WORTH);
+        leftMinor = Math.min(leftMinor, Exposures.sum(dayLeftMinor, ownMinor));
     }
 
-    /** The order was given so much room when it was accepted, and no later limit takes that. */
-    public void keep(final long roomMinor)
+    /** Lets the order trade the worth that it was guaranteed when it was accepted, whatever the limits are by now. */
+    public void keep(final long guaranteedMinor)
     {
-        if (roomMinor > 0 && venue.behaviour().has(Feature.STOP_ROOM))
+        if (guaranteedMinor > 0 && venue.behaviour().has(Feature.STOP_ROOM))
         {
-            leftMinor = Math.max(leftMinor, roomMinor);
+            leftMinor = Math.max(leftMinor, guaranteedMinor);
         }
     }
 
     /**
-     * Also bounds it by MAX_ORDER_NOTIONAL.
+     * Also bounds the allowance by MAX_ORDER_NOTIONAL.
      *
-     * @param roomMinor what the order was accepted for, and may trade even if the cap was lowered since.
+     * @param guaranteedMinor what the order was accepted for, and may trade even if the cap was lowered since.
      */
     public void cap(
         final int accountId, final int participantId, final int instrumentId, final long tradedMinor,
-        final long roomMinor)
+        final long guaranteedMinor)
     {
         if (venue.behaviour().has(Feature.ORDER_CAPS))
         {
             cap(venue.accountLimits().limit(accountId, instrumentId, LimitTable.MAX_ORDER_NOTIONAL),
-                tradedMinor, roomMinor);
+                tradedMinor, guaranteedMinor);
             cap(venue.participantLimits().limit(participantId, instrumentId, LimitTable.MAX_ORDER_NOTIONAL),
-                tradedMinor, roomMinor);
+                tradedMinor, guaranteedMinor);
         }
     }
 
-    private void cap(final long capMinor, final long tradedMinor, final long roomMinor)
+    private void cap(final long capMinor, final long tradedMinor, final long guaranteedMinor)
     {
         if (LimitTable.NONE != capMinor)
         {
-            leftMinor = Math.min(leftMinor, Math.max(capMinor - tradedMinor, roomMinor));
+            leftMinor = Math.min(leftMinor, Math.max(capMinor - tradedMinor, guaranteedMinor));
         }
     }
 
@@ -103,7 +103,7 @@ public final class Allowance
             PreTradeRisk.product(lotMinor, lots) < leftMinor ? lots : (int)Math.min(lots, leftMinor / lotMinor);
     }
 
-    /** Something traded. */
+    /** Counts a trade of the order against the allowance. */
     public void spend(final long notionalMinor)
     {
         if (isLimited())
@@ -113,7 +113,7 @@ public final class Allowance
     }
 
     /** Whether the rest of the order, which takes restMinor of the open notional, fits beside what has traded. */
-    public boolean hasRoomFor(final long restMinor)
+    public boolean covers(final long restMinor)
     {
         return restMinor <= leftMinor;
     }

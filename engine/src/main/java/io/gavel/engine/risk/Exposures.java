@@ -117,7 +117,7 @@ public final class Exposures extends RowTable
     /** Whether another row can be made. Those without figures do not count, as no snapshot has them. */
     public boolean hasRoom()
     {
-        return roomFor(1) || NIL != idleRow();
+        return hasRoomFor(1) || NIL != idleRow();
     }
 
     @Override
@@ -270,7 +270,7 @@ public final class Exposures extends RowTable
         {
             needed += isIdle(row) ? -1 : instrumentId == item(row) && hasTraded(row) ? copies : 0;
         }
-        return roomFor(needed);
+        return hasRoomFor(needed);
     }
 
     /** Counts what was traded today in an instrument as traded in a new one too, whose lots may be others. */

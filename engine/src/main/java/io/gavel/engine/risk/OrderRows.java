@@ -22,7 +22,7 @@ public final class OrderRows
     public int accountId;
     public Instrument instrument;
     private final Venue venue;
-    // As is usual, when the account has had an order in the instrument before.
+    // True in the usual case, when the account has had an order in the instrument before.
     private boolean areAllThere;
 
     public OrderRows(final Venue venue)
@@ -45,7 +45,7 @@ public final class OrderRows
         areAllThere = 0 != balances && NIL != participantExposure;
     }
 
-    /** Whether those that are not there can be made. */
+    /** Whether the missing rows can be made. */
     public boolean canObtain()
     {
         return areAllThere || canObtainBalances() && canObtainExposures();
@@ -53,7 +53,7 @@ public final class OrderRows
 
     private boolean canObtainBalances()
     {
-        return !needsBalance() || venue.accounts().balances().roomFor(2);
+        return !needsBalance() || venue.accounts().balances().hasRoomFor(2);
     }
 
     private boolean canObtainExposures()
@@ -73,7 +73,7 @@ public final class OrderRows
             venue.participantExposures().isIdle(participantExposure);
     }
 
-    /** Makes those that are not there: whether they can be made must have been asked. */
+    /** Makes the missing rows. The caller must have asked {@link #canObtain}. */
     public void obtain()
     {
         if (!areAllThere)
@@ -97,8 +97,8 @@ public final class OrderRows
             NIL != participantExposure ? participantExposure : venue.participantExposures().obtain(participantId, id);
     }
 
-    /** Whether all that the participant has open in the instrument can be added up with this more, or less. */
-    public boolean hasRoomFor(final long notionalMinor)
+    /** Whether the participant's open worth in the instrument still fits a long if this amount is added. */
+    public boolean canSum(final long notionalMinor)
     {
         return notionalMinor <= Long.MAX_VALUE - venue.participantExposures().openNotionalMinor(participantExposure);
     }

@@ -222,15 +222,15 @@ public final class PreTradeRisk
         final WorthLimits limits = venue.worthLimits(isOfAccount ? Scope.ACCOUNT : Scope.PARTICIPANT);
         final int ownerId = isOfAccount ? rows.accountId : rows.participantId;
         final int assetId = rows.instrument.quoteAssetId();
-        final long roomMinor = limits.roomMinor(ownerId, assetId, WorthType.MAX_DAY_WORTH);
-        final boolean isBeyondDay = addedMinor > roomMinor || isNew && 0 == roomMinor;
+        final long leftMinor = limits.leftMinor(ownerId, assetId, WorthType.MAX_DAY_WORTH);
+        final boolean isBeyondDay = addedMinor > leftMinor || isNew && 0 == leftMinor;
         isWithinDayNotional &= !isBeyondDay;
         if (isBeyondDay && (addedMinor > 0 || isNew))
         {
             return RejectReason.DAY_NOTIONAL_LIMIT;
         }
-        final long openRoomMinor = Math.max(0, limits.roomMinor(ownerId, assetId, WorthType.MAX_OPEN_WORTH));
-        return addedMinor > openRoomMinor ? RejectReason.OPEN_ORDERS_LIMIT : RejectReason.NONE;
+        final long openLeftMinor = Math.max(0, limits.leftMinor(ownerId, assetId, WorthType.MAX_OPEN_WORTH));
+        return addedMinor > openLeftMinor ? RejectReason.OPEN_ORDERS_LIMIT : RejectReason.NONE;
     }
 
     // No limit is -1, which is the highest when it is read as unsigned. No value is below 0.

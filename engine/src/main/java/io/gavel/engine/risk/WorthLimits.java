@@ -137,8 +137,8 @@ public final class WorthLimits implements Exposures.Watcher
         return row.usedMinor(exposures.day());
     }
 
-    /** What an owner may add: below 0 if he is beyond his share, and the most that a long holds without a limit. */
-    long roomMinor(final int ownerId, final int assetId, final WorthType type)
+    /** The worth that an owner may add: below 0 beyond the owner's share, and Long.MAX_VALUE without a limit. */
+    long leftMinor(final int ownerId, final int assetId, final WorthType type)
     {
         final WorthRow row = table.worth(ownerId, assetId, type);
         if (null == row)
@@ -146,9 +146,9 @@ public final class WorthLimits implements Exposures.Watcher
             return Long.MAX_VALUE;
         }
         final long usedMinor = usedMinor(row);
-        final long roomMinor = Long.MAX_VALUE == usedMinor ? Long.MIN_VALUE : row.shareMinor - usedMinor;
+        final long leftMinor = Long.MAX_VALUE == usedMinor ? Long.MIN_VALUE : row.shareMinor - usedMinor;
 
-        return table.isHeld(ownerId) ? Math.min(0, roomMinor) : roomMinor;
+        return table.isHeld(ownerId) ? Math.min(0, leftMinor) : leftMinor;
     }
 
     public boolean isAboveShare(final int ownerId)

@@ -10,7 +10,7 @@ public final class Answer
     public long eventSeq;
     public RejectReason reason = RejectReason.NONE;
 
-    /** Notes what was made, 0 where nothing was, the event that says so, and NONE or why the command was rejected. */
+    /** Notes the id that the command has made (or 0), the event that reports it, and the reject reason (or NONE). */
     public void set(final long id, final long seq, final RejectReason why)
     {
         resultId = id;

@@ -19,7 +19,10 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Objects;
 
-/** The outside of a message that came in: which it is, and whether it is whole. Nothing in it is trusted. */
+/**
+ * Finds which message has come in, and whether it is <i>whole</i>: of the right length for its kind. No byte is
+ * trusted.
+ */
 public final class InboundMessage
 {
     /** What a message is about: nothing that the venue knows, a sequenced command, a session's first, or a question. */
@@ -50,13 +53,13 @@ public final class InboundMessage
     private int bodyOffset;
     private int bodyLength;
     private boolean isLengthRight;
-    // 0 where it names nobody.
+    // 0 if the message names nobody.
     private int onBehalfOf;
     private long deadlineNs;
     private int claims;
     private int attempt;
     private int readPageEnd;
-    // Keeps the compiler from leaving the reads out. It has no meaning.
+    // Keeps the compiler from leaving the reads out. The value has no meaning.
     private int readSum;
 
     /** Stands for an empty message. */
@@ -116,7 +119,8 @@ public final class InboundMessage
         }
     }
 
-    // Reads what is behind the message, and gives whether it is whole. All that follows the claims is shorter than one.
+    // Reads the optional tail, and gives whether the message is whole. All that follows the claims is shorter than a
+    // claim.
     private boolean readTail(final int from)
     {
         if (from >= bodyLength)
@@ -142,7 +146,7 @@ public final class InboundMessage
         return end == at || 0 != onBehalfOf;
     }
 
-    // Where the body ends by what is in it, which may be beyond its length.
+    // Where the body ends by its own length fields. That may be beyond the bytes that came.
     private int end()
     {
         if (0 == form.clOrdIds)
@@ -350,7 +354,7 @@ public final class InboundMessage
         return form.version.number();
     }
 
-    /** The bytes of its fixed fields. */
+    /** The length of the message's fixed fields. */
     public int blockLength()
     {
         return form.blockLength;

@@ -53,7 +53,7 @@ public final class Session
         return connection;
     }
 
-    /** The connection that it resumed: {@link #NO_CONNECTION} before. */
+    /** The connection that the session has resumed, or {@link #NO_CONNECTION}. */
     public int connectionId()
     {
         return null == connection ? NO_CONNECTION : connection.connectionId();
@@ -65,7 +65,7 @@ public final class Session
         return null != connection && sessionId != connection.ownerSessionId();
     }
 
-    /** Whether it owns a connection, whose next command has this sequence. */
+    /** Whether the session owns a connection, and that connection's next command has this sequence number. */
     public boolean awaits(final long clientSeq)
     {
         return null != connection && !isFenced() && clientSeq == connection.outcomes().last() + 1;

@@ -57,7 +57,7 @@ public final class Throttling
     public void onAnswered(
         final Participant sender, final InboundMessage command, final RejectReason reason, final boolean isRepeat)
     {
-        if (RejectReason.NONE == reason && !isRepeat && isWorthItsRoom(command))
+        if (RejectReason.NONE == reason && !isRepeat && isUseful(command))
         {
             output.onUsefulCommand(command.onBehalfOf(sender.participantId()));
         }
@@ -68,7 +68,7 @@ public final class Throttling
     }
 
     // The last of a disk is kept for cancels, of which there can't be more than there are open orders.
-    private boolean isWorthItsRoom(final InboundMessage command)
+    private boolean isUseful(final InboundMessage command)
     {
         if (venue.capacity().isDiskFull())
         {

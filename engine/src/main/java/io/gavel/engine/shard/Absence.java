@@ -36,7 +36,7 @@ public final class Absence
     /** Finds that the shard was frozen, or that its {@link Lease} has run out. Call it before the time advances. */
     public void beforeEntry(final long nowNs)
     {
-        if (shards.hasPulse && mayLackStops(nowNs) && shards.isReady())
+        if (shards.hasPulse && mayLackControls(nowNs) && shards.isReady())
         {
             shards.fallBehind(nowNs);
             expectBacklogs(nowNs + Session.BACKLOG_NS);
@@ -44,7 +44,7 @@ public final class Absence
         }
     }
 
-    private boolean mayLackStops(final long nowNs)
+    private boolean mayLackControls(final long nowNs)
     {
         return nowNs - venue.timeNs() > GAP_NS_MAX || shards.awaitsLease(nowNs) && !shards.isBehind();
     }

@@ -28,7 +28,7 @@ import static io.gavel.engine.risk.KillSwitches.BY_VENUE;
  */
 public final class Controls
 {
-    // Clocks differ. So a release ends an unconfirmed stop only if it is this much newer.
+    // Clocks differ. So a release ends an unconfirmed halt or kill only if it is this much newer.
     static final long CLOCK_MARGIN_NS = 1_000_000_000L;
     private static final int HOLDERS = 4;
 
@@ -37,7 +37,7 @@ public final class Controls
     private final InboundMessage message = new InboundMessage();
     private boolean hasSourceWholeLog;
 
-    private record Change(long control, boolean stops, long version, long key)
+    private record Change(long control, boolean engages, long version, long key)
     {
     }
 
@@ -49,50 +49,51 @@ public final class Controls
 
     /**
      * Why a client's change is not executed; else NONE. A release that may have waited has an unknown age, and could
-     * end a newer stop. If it went to all shards, it comes from one that took it in time, with its true version.
+     * end a newer halt or kill. If it went to all shards, it comes from one that took it in time, with its true
+     * version.
      */
     RejectReason check(final InboundMessage command, final long sessionId)
     {
         final boolean mayBeLate = shards.isBehind() || venue.sessions().get(sessionId).maySendBacklog(venue.timeNs());
-        if ((0 != shards.ownId || mayBeLate) && shards.knowsStop(DirectStops.key(command)))
+        if ((0 != shards.ownId || mayBeLate) && shards.knowsControlKey(DirectControls.key(command)))
         {
             // Its copy has come first, and maybe newer changes too.
             return RejectReason.ALREADY_SO;
         }
-        final boolean stops = AdminCommand.KILL == command.adminCommand() ||
+        final boolean engages = AdminCommand.KILL == command.adminCommand() ||
             AdminCommand.HALT == command.adminCommand();
 
-        return mayBeLate && !stops ? RejectReason.SHARD_NOT_READY : RejectReason.NONE;
+        return mayBeLate && !engages ? RejectReason.SHARD_NOT_READY : RejectReason.NONE;
     }
 
     /** The holders whose kill no copy without a version releases, because shard 0 has not confirmed it. */
     public int unconfirmedHolders(final InboundMessage copy)
     {
-        final long control = DirectStops.switchId(copy) * HOLDERS;
-        final long key = DirectStops.key(copy);
+        final long control = DirectControls.switchId(copy) * HOLDERS;
+        final long key = DirectControls.key(copy);
 
         return copy.firstField() < 0 ? 0 : (outlasts(control + BY_VENUE, key) ? BY_VENUE : 0) |
             (outlasts(control + BY_TRADER, key) ? BY_TRADER : 0);
     }
 
-    // Whether a control has an unconfirmed stop that is not the one of this key.
+    // Whether a control has an unconfirmed halt or kill that is not the one of this key.
     private boolean outlasts(final long control, final long key)
     {
         final byte[] own = shards.controls.change(control);
 
-        final boolean hasStop = venue.behaviour().has(Feature.LATE_COMMANDS) && own.length > 0 && read(own).stops;
-        return hasStop && (0 == key || key != read(own).key);
+        final boolean isEngaged = venue.behaviour().has(Feature.LATE_COMMANDS) && own.length > 0 && read(own).engages;
+        return isEngaged && (0 == key || key != read(own).key);
     }
 
     /** Notes a client's change, as a Halt, a ResumeTrading or a SetSwitch. */
     public void onCommand(final byte[] command, final boolean wasSo)
     {
         final Change change = read(command);
-        // A shard that has missed a stop must still take its copy, which cancels the orders.
-        if (change.stops || !wasSo || 0 == shards.ownId)
+        // A shard that has missed a halt or kill must still take its copy, which cancels the orders.
+        if (change.engages || !wasSo || 0 == shards.ownId)
         {
             keep(change.control, command, Math.max(venue.timeNs(), version(change) + 1));
-            shards.rememberStop(change.key);
+            shards.rememberControlKey(change.key);
         }
     }
 
@@ -110,7 +111,7 @@ public final class Controls
         if (isOffer)
         {
             // A known command is confirmed by its copy, unless there is none still to come.
-            final boolean isNews = hasSourceWholeLog || !shards.knowsStop(copy.key);
+            final boolean isNews = hasSourceWholeLog || !shards.knowsControlKey(copy.key);
             if (isNews && copy.version > version(copy) && execute.getAsBoolean())
             {
                 keep(copy.control, command, copy.version);
@@ -131,21 +132,21 @@ public final class Controls
                 }
             }
             shards.controls.put(copy.control, copy.version, ControlTable.CONFIRMED);
-            shards.rememberStop(copy.key);
+            shards.rememberControlKey(copy.key);
         }
     }
 
     private boolean replaces(final Change copy, final Change own)
     {
-        final boolean isNewer = copy.version >= own.version + (own.stops && !copy.stops ? CLOCK_MARGIN_NS : 0);
+        final boolean isNewer = copy.version >= own.version + (own.engages && !copy.engages ? CLOCK_MARGIN_NS : 0);
 
-        return copy.key > 0 && copy.key == own.key || isNewer && !shards.knowsStop(copy.key);
+        return copy.key > 0 && copy.key == own.key || isNewer && !shards.knowsControlKey(copy.key);
     }
 
-    /** A release with a key is on its way to every shard, and its offer should not overtake its sender's stop. */
+    /** A release with a key is on its way to every shard, and its offer should not overtake its sender's kill. */
     boolean isUrgent(final byte[] command)
     {
-        return read(command).stops || 0 == read(command).key;
+        return read(command).engages || 0 == read(command).key;
     }
 
     /** The copy that gives a new shard a control's value with its version, so that it takes no outdated offer. */
@@ -153,7 +154,7 @@ public final class Controls
     {
         final long switchId = Math.floorDiv(control, HOLDERS);
         final long negatedVersion = -venue.shards().controls.version(control);
-        if (DirectStops.MARKET_HALT == switchId)
+        if (DirectControls.MARKET_HALT == switchId)
         {
             return venue.markets().isHalted() ? Commands.begin(new HaltEncoder()).clientSeq(negatedVersion) :
                 Commands.begin(new ResumeTradingEncoder()).clientSeq(negatedVersion);
@@ -184,8 +185,9 @@ public final class Controls
             SetSwitchDecoder.TEMPLATE_ID == message.templateId() ? message.decode(new SetSwitchDecoder()) : null;
         final long version = Math.max(0, -message.firstField());
         final int holder = null == set || set.holder() >= HOLDERS ? 0 : set.holder();
-        final boolean stops = null == set ? HaltDecoder.TEMPLATE_ID == message.templateId() : 0 != set.engagedBy();
+        final boolean engages = null == set ? HaltDecoder.TEMPLATE_ID == message.templateId() : 0 != set.engagedBy();
 
-        return new Change(DirectStops.switchId(message) * HOLDERS + holder, stops, version, DirectStops.key(message));
+        return new Change(
+            DirectControls.switchId(message) * HOLDERS + holder, engages, version, DirectControls.key(message));
     }
 }

@@ -345,7 +345,7 @@ final class CopyPages
     private Section requestsOf(final int ownerId)
     {
         final RequestKeys keys = venue.requestKeys(ownerId);
-        final boolean moves = RequestKeys.OF_STOPS != ownerId && venue.behaviour().has(Feature.MOVED_REQUESTS);
+        final boolean moves = RequestKeys.OF_CONTROLS != ownerId && venue.behaviour().has(Feature.MOVED_REQUESTS);
 
         return new Section(moves ? keys.count() : 0, (i) ->
         {

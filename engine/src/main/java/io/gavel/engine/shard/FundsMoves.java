@@ -66,7 +66,7 @@ public final class FundsMoves
         {
             return true;
         }
-        if (!funds.roomFor(1) || !ledger.canObtain(accountId, assetId))
+        if (!funds.hasRoomFor(1) || !ledger.canObtain(accountId, assetId))
         {
             return false;
         }

@@ -65,7 +65,7 @@ public final class Positions
     {
         final Shards shards = venue.shards();
         final Funds funds = venue.accounts().funds();
-        if (shards.isOther(homeId) && (funds.roomFor(1) || Funds.NIL != funds.find(accountId, assetId, homeId)))
+        if (shards.isOther(homeId) && (funds.hasRoomFor(1) || Funds.NIL != funds.find(accountId, assetId, homeId)))
         {
             funds.sendSeq(funds.obtain(accountId, assetId, homeId), ++shards.get(homeId).sentSeq);
         }

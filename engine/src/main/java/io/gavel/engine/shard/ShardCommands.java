@@ -60,7 +60,7 @@ public final class ShardCommands
     private final Listings listings;
     private final Function<InboundMessage, RejectReason> dispatch;
     private final Runnable onReconciled;
-    private final DirectStops stops;
+    private final DirectControls directControls;
     private final InboundMessage copy = new InboundMessage();
     private RejectReason refusal;
 
@@ -96,7 +96,7 @@ public final class ShardCommands
         venue = context.venue;
         shards = venue.shards();
         controls = new Controls(venue);
-        stops = new DirectStops(venue);
+        directControls = new DirectControls(venue);
     }
 
     /** Why this shard can't take a client's command now; else NONE. */
@@ -147,7 +147,7 @@ public final class ShardCommands
     {
         if (NONE == reason || ALREADY_SO == reason)
         {
-            stops.onDirect(command);
+            directControls.onDirect(command);
         }
         if (venue.hasVersionedControls() && Reach.URGENT == command.reach())
         {
@@ -320,8 +320,9 @@ public final class ShardCommands
         }
         context.events.flushIfHalfFull();
         context.beginCopy(copy, sessionId);
-        final boolean isControl = venue.hasVersionedControls() && DirectStops.NO_SWITCH != DirectStops.switchId(copy);
-        final boolean isDue = isControl && copy.firstField() < 0 || stops.onCopy(copy, page, offset);
+        final boolean isControl =
+            venue.hasVersionedControls() && DirectControls.NO_SWITCH != DirectControls.switchId(copy);
+        final boolean isDue = isControl && copy.firstField() < 0 || directControls.onCopy(copy, page, offset);
         if (isDue && isControl)
         {
             controls.onCopy(copy.bytes(), isOffer, () -> isSo(dispatch.apply(copy)));

@@ -110,8 +110,8 @@ public final class ShardRules implements OtherClusters
     @Override
     public boolean mayMatch()
     {
-        final boolean mayLackStops = shards.isRestored() || shards.isBehind();
-        return !mayLackStops || !venue.behaviour().has(Feature.CONTROLLED_MATCHING);
+        final boolean mayLackControls = shards.isRestored() || shards.isBehind();
+        return !mayLackControls || !venue.behaviour().has(Feature.CONTROLLED_MATCHING);
     }
 
     @Override

@@ -237,7 +237,7 @@ public abstract class RowTable
     }
 
     /** Whether so many rows more would fit. */
-    public final boolean roomFor(final int rows)
+    public final boolean hasRoomFor(final int rows)
     {
         return rows <= rowsMax - keptFree - usedRows();
     }
@@ -265,7 +265,7 @@ public abstract class RowTable
 
     private int addOrReuse()
     {
-        final boolean isNew = roomFor(1) && (rowCount < roomRows || !hasManyIdleRows());
+        final boolean isNew = hasRoomFor(1) && (rowCount < roomRows || !hasManyIdleRows());
         if (isNew && rowCount == roomRows)
         {
             grow();

@@ -23,7 +23,7 @@ import java.util.List;
 /** The map of shards, and this shard's place in it. */
 public final class Shards
 {
-    private static final int STOP_KEYS_MAX = 1_024;
+    private static final int CONTROL_KEYS_MAX = 1_024;
     private static final int MOVED_KEYS_MAX = 1 << 18;
     // A courier brings a page of sendings at least every three seconds.
     private static final long SILENT_AFTER_NS = 5_000_000_000L;
@@ -31,12 +31,12 @@ public final class Shards
 
     public final CopyLog copies = new CopyLog();
     public final StopFunds stopFunds = new StopFunds();
-    /** The last ones, oldest first. They also mean the orders that were waiting for funds. */
+    /** The last ones, oldest first. They also cover the orders that were waiting for funds. */
     public final List<MassCancel> recentMassCancels = new ArrayList<>();
     /** The assets whose homes are to get all positions at the end of this input. */
     public final IntHashSet untoldAssetIds = new IntHashSet();
     /** Of the newest halts and kill switches that this shard has taken from clients, beside their copies. */
-    public final RequestKeys stopKeys = new RequestKeys(STOP_KEYS_MAX, 0);
+    public final RequestKeys controlKeys = new RequestKeys(CONTROL_KEYS_MAX, 0);
     /** The key of the newest such halt of the market, until its copy has come or a client resumes; else 0. */
     public long directHaltKey;
     /** By share that has moved here and was fetched since: what was sent less received while all of it was here. */
@@ -255,16 +255,16 @@ public final class Shards
         }
     }
 
-    public boolean knowsStop(final long key)
+    public boolean knowsControlKey(final long key)
     {
-        return key > 0 && stopKeys.contains(key);
+        return key > 0 && controlKeys.contains(key);
     }
 
-    public void rememberStop(final long key)
+    public void rememberControlKey(final long key)
     {
-        if (key > 0 && !stopKeys.contains(key))
+        if (key > 0 && !controlKeys.contains(key))
         {
-            stopKeys.add(key, 0, 0);
+            controlKeys.add(key, 0, 0);
         }
     }
 

@@ -18,7 +18,7 @@ import io.gavel.venue.Reach;
  * would do a command again, or end a newer halt. The last copy for each switch is still executed, so that all shards
  * end as shard 0 does. From behaviour 15 on, copies have versions, and {@link Controls} decides on them.
  */
-final class DirectStops
+final class DirectControls
 {
     static final long NO_SWITCH = -1;
     static final long MARKET_HALT = -2;
@@ -27,7 +27,7 @@ final class DirectStops
     private final Shards shards;
     private final InboundMessage later = new InboundMessage();
 
-    DirectStops(final Venue venue)
+    DirectControls(final Venue venue)
     {
         this.venue = venue;
         shards = venue.shards();
@@ -41,7 +41,7 @@ final class DirectStops
             return;
         }
         final long key = key(command);
-        shards.rememberStop(key);
+        shards.rememberControlKey(key);
         if (ResumeTradingDecoder.TEMPLATE_ID == command.templateId())
         {
             shards.directHaltKey = 0;
@@ -75,7 +75,7 @@ final class DirectStops
             shards.directHaltKey = 0;
         }
 
-        return !shards.knowsStop(key) || !isChangedLater(switchId, page, offset);
+        return !shards.knowsControlKey(key) || !isChangedLater(switchId, page, offset);
     }
 
     private boolean isChangedLater(final long switchId, final byte[] page, final int afterOffset)
