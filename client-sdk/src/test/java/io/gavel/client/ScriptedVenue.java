@@ -59,6 +59,7 @@ public final class ScriptedVenue implements VenueSide
     private RejectReason reason = RejectReason.NONE;
     private long resultId = RESULT_ID;
     private long lastSeq;
+    private Runnable insteadOfAnswer;
 
     @Override
     public long openSession(final int participantId)
@@ -76,6 +77,12 @@ public final class ScriptedVenue implements VenueSide
     public List<byte[]> outbox(final long sessionId)
     {
         return outbox;
+    }
+
+    /** The next command is counted, and gets no answer. This runs in its place. */
+    public void loseNextAnswer(final Runnable instead)
+    {
+        insteadOfAnswer = instead;
     }
 
     /**
@@ -208,6 +215,13 @@ public final class ScriptedVenue implements VenueSide
 
     private void answer(final UnsafeBuffer report, final int length)
     {
+        final Runnable instead = insteadOfAnswer;
+        if (instead != null)
+        {
+            insteadOfAnswer = null;
+            instead.run();
+            return;
+        }
         send(report, length);
         reports.add(outbox.get(outbox.size() - 1));
     }

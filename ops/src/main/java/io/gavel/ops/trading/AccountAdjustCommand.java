@@ -55,6 +55,14 @@ abstract class AccountAdjustCommand extends SetupCommand
     protected final void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
         final long accountId = account.id(client);
+        final String request = (isDeposit ? "Put %s %s into account %d." : "Take %s %s out of account %d.")
+            .formatted(amount.stripTrailingZeros().toPlainString(), asset, accountId);
+        key.once(output, venue, request, () -> adjust(client, operator, accountId));
+    }
+
+    private void adjust(final GavelClient client, final GavelOperator operator, final long accountId)
+        throws InterruptedException
+    {
         final String balance = balance(client, accountId, asset, isDeposit ?
             AdminReports.resultOf(operator.ledger().deposit(accountId, asset, amount, key.value())) :
             Shortfall.exactly(accountId, asset, amount).resultOf(client,

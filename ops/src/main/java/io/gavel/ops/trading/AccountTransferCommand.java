@@ -43,6 +43,15 @@ final class AccountTransferCommand extends OperatorCommand
     {
         final long fromAccountId = from.id(client);
         final long toAccountId = to.id(client);
+        final String request = "Move %s %s from account %d to account %d."
+            .formatted(amount.stripTrailingZeros().toPlainString(), asset, fromAccountId, toAccountId);
+        key.once(output, venue, request, () -> transfer(client, operator, fromAccountId, toAccountId));
+    }
+
+    private void transfer(
+        final GavelClient client, final GavelOperator operator, final long fromAccountId, final long toAccountId)
+        throws InterruptedException
+    {
         final long left = Shortfall.exactly(fromAccountId, asset, amount)
             .resultOf(client, operator.ledger().transfer(fromAccountId, toAccountId, asset, amount, key.value()));
         final String balance = AccountAdjustCommand.balance(client, fromAccountId, asset, left);

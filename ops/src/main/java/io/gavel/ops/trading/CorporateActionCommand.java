@@ -3,6 +3,7 @@ package io.gavel.ops.trading;
 import io.gavel.client.CorporateActionDesk.Payment;
 import io.gavel.client.CorporateActionNotice;
 import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.CorporateChanges;
@@ -60,6 +61,12 @@ public final class CorporateActionCommand extends CommandGroup
         {
             key.check(output);
             return key.value();
+        }
+
+        @Override
+        protected final void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
+        {
+            key.once(output, venue, plan(), () -> super.run(client, operator));
         }
     }
 

@@ -7,6 +7,7 @@ import io.gavel.client.OpenOrder;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.ops.action.FeeTexts;
 import io.gavel.ops.cli.AccountArgument;
+import io.gavel.ops.cli.OpenOutcomes;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Places one order, and tells what became of it at once. */
@@ -64,28 +66,44 @@ public final class OrderNewCommand extends VenueCommand
     @Override
     public Integer call() throws IOException, InterruptedException
     {
-        final OrderParties parties = whose.parties(output);
-        final NewOrder order = order().parties(parties);
+        final NewOrder order = order().parties(whose.parties(output));
         final ConcurrentLinkedQueue<ExecutionReport> reports = new ConcurrentLinkedQueue<>();
         try (GavelClient client = venue.connectTrader(output, reports::add))
         {
             final long accountId = OrderDocuments.accountOf(client, account.id(client));
             order.account(accountId);
-            final ExecutionReport report = VenueOptions.await(client.placeOrder(order));
-            final ObjectNode document = OrderDocuments.with(OrderDocuments.of(report), parties);
-            if (report.isRejected())
-            {
-                return OrderDocuments.rejected(output, report, document, client, parties, Shortfall.ofOrder(
-                    accountId, client.instrument(symbol), OrderTerms.side(side, output), quantity, price));
-            }
-            // The answer to a query comes after the reports of what was decided before it.
-            final OpenOrder open = openOrder(client, report.orderId());
-            final List<ExecutionReport> ours = reports.stream()
-                .filter(each -> each.orderId() == report.orderId() && each.reportSeq() > report.reportSeq()).toList();
-            final ExecutionReport last = ours.isEmpty() ? report : ours.get(ours.size() - 1);
-            print(document, last, open, ours);
-            return 0;
+            return new OpenOutcomes(output, venue).once(sentence(accountId), "--cl-ord-id", clOrdId != null,
+                () -> place(client, order, accountId, reports));
         }
+    }
+
+    private String sentence(final long accountId)
+    {
+        final String size = quantity == null ? "" : quantity.stripTrailingZeros().toPlainString() + " ";
+        final String limit = price == null ? "" : " at " + price.stripTrailingZeros().toPlainString();
+        return "Order in account " + accountId + ": " + OrderTerms.side(side, output) + " " + size + symbol + limit +
+            ".";
+    }
+
+    private int place(
+        final GavelClient client, final NewOrder order, final long accountId, final Queue<ExecutionReport> reports)
+        throws InterruptedException
+    {
+        final OrderParties parties = whose.parties(output);
+        final ExecutionReport report = VenueOptions.await(client.placeOrder(order));
+        final ObjectNode document = OrderDocuments.with(OrderDocuments.of(report), parties);
+        if (report.isRejected())
+        {
+            return OrderDocuments.rejected(output, report, document, client, parties, Shortfall.ofOrder(
+                accountId, client.instrument(symbol), OrderTerms.side(side, output), quantity, price));
+        }
+        // The answer to a query comes after the reports of what was decided before it.
+        final OpenOrder open = openOrder(client, report.orderId());
+        final List<ExecutionReport> ours = reports.stream()
+            .filter(each -> each.orderId() == report.orderId() && each.reportSeq() > report.reportSeq()).toList();
+        final ExecutionReport last = ours.isEmpty() ? report : ours.get(ours.size() - 1);
+        print(document, last, open, ours);
+        return 0;
     }
 
     private NewOrder order()

@@ -32,7 +32,7 @@ public abstract class ChangeCommand extends OperatorCommand
     }
 
     @Override
-    protected final void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
+    protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
         change.run(client, operator, output);
     }
