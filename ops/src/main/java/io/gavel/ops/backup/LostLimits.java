@@ -57,20 +57,33 @@ final class LostLimits
     {
         final List<RiskLimit> present = VenueOptions.await(client.limits(scope(lost), lost.number(1)));
 
-        return limit(lost).filter(limit -> present.stream().noneMatch(each -> covers(each, limit)))
-            .map(operator.risk()::setLimit);
+        return limit(lost).filter(limit -> isStricter(limit, present)).map(operator.risk()::setLimit);
+    }
+
+    /** Than the limit that applies in its place now: one for its instrument, else for its currency, else for all. */
+    private boolean isStricter(final RiskLimit lost, final List<RiskLimit> present)
+    {
+        final String currency =
+            lost.symbol() == null ? lost.asset() : client.instrument(lost.symbol()).quote().symbol();
+        final List<RiskLimit> ofType = present.stream().filter(each -> each.type() == lost.type()).toList();
+        final List<RiskLimit> ofAll = ofType.stream().filter(each -> each.symbol() == null).toList();
+        final Optional<RiskLimit> applying = ofType.stream()
+            .filter(each -> each.symbol() != null && each.symbol().equals(lost.symbol())).findAny()
+            .or(() -> ofAll.stream().filter(each -> Objects.equals(each.asset(), currency)).findAny())
+            .or(() -> ofAll.stream().filter(each -> each.asset() == null).findAny());
+
+        // A limit in other currencies alone refuses every order in this one.
+        return applying.map(each -> !covers(each, lost)).orElse(ofAll.isEmpty());
     }
 
     private static boolean covers(final RiskLimit present, final RiskLimit lost)
     {
-        final boolean isSame = present.type() == lost.type() && Objects.equals(present.symbol(), lost.symbol()) &&
-            Objects.equals(present.asset(), lost.asset());
         if (lost.type() == LimitType.CL_ORD_ID_WINDOW)
         {
             // A longer window refuses more.
-            return isSame && present.value() >= lost.value();
+            return present.value() >= lost.value();
         }
-        return isSame && present.value() <= lost.value() && present.burst() <= lost.burst();
+        return present.value() <= lost.value() && present.burst() <= lost.burst();
     }
 
     // Empty where the venue has lost its instrument or asset too.

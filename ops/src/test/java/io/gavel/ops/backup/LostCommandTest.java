@@ -166,6 +166,7 @@ class LostCommandTest
             venue.ok("funding set USD --custodian bank --approval-above 500 --custodian-day-limit none " +
                 "--one-person --why kept");
             venue.ok("limit set participant bob MAX_OPEN_ORDERS 5 --why kept");
+            venue.ok("limit set participant bob MAX_ORDER_LOTS 100 --why kept");
             venue.ok("collar set MSFT --reference 300 --static 2000 --dynamic 500 --pause 1m --why kept");
             final Path backup = venue.copy("backup");
             for (final String line : List.of("limit set participant alice MAX_ORDER_LOTS 9 --symbol AAPL",
@@ -174,7 +175,8 @@ class LostCommandTest
                 "limit set account 1 MAX_DAY_NOTIONAL 9000 --asset USD", "limit set account 1 MAX_DAY_LOTS 1",
                 "limit clear account 1 MAX_DAY_LOTS", "collar set MSFT --static 1000 --dynamic 900",
                 "funding set USD --approval-above 800 --custodian-day-limit 1000",
-                "account add --for bob", "limit set account 3 MAX_DAY_LOTS 1"))
+                "account add --for bob", "limit set account 3 MAX_DAY_LOTS 1",
+                "limit set participant bob MAX_ORDER_LOTS 500 --symbol AAPL"))
             {
                 venue.ok(line + " --why lost");
             }
@@ -184,10 +186,11 @@ class LostCommandTest
             assertEquals(List.of("limit alice to MAX_ORDER_LOTS 2 in AAPL", "limit bob to MAX_OPEN_ORDERS 50",
                 "limit account 2 to MAX_DAY_WORTH 700.0000 USD", "limit account 1 to MAX_DAY_NOTIONAL 9000.0000 USD",
                 "narrow the price bands of MSFT to static 1000 bps, dynamic 900 bps",
-                "tighten the funding terms of USD", "limit account 3 to MAX_DAY_LOTS 1"),
+                "tighten the funding terms of USD", "limit account 3 to MAX_DAY_LOTS 1",
+                "limit bob to MAX_ORDER_LOTS 500 in AAPL"),
                 column(venue, lost, "action"));
             assertEquals(List.of("repeated", "not needed", "repeated", "repeated", "repeated", "repeated",
-                "not needed"), column(venue, lost + " --repeat --why restore", "result"));
+                "not needed", "not needed"), column(venue, lost + " --repeat --why restore", "result"));
             assertEquals(Set.of("not needed"), Set.copyOf(column(venue, lost + " --repeat --why again", "result")));
             venue.ok("open --why restore");
 
