@@ -29,7 +29,7 @@ public record Account(
      * @param asset   money, shares or coins.
      * @param balance held part included, with the asset's decimals.
      * @param held    for open orders and withdrawals.
-     * @param debt    what the account owes, such as a reversed deposit that it had spent. Known from behaviour 10 on.
+     * @param debt    what the account owes, such as a reversed deposit that it had spent.
      */
     public record Balance(Asset asset, BigDecimal balance, BigDecimal held, BigDecimal debt)
     {

@@ -8,7 +8,6 @@ import io.gavel.client.query.ShardLinks;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Asset;
-import io.gavel.venue.Feature;
 import io.gavel.venue.FundsTotal;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
@@ -106,7 +105,6 @@ final class ActionAcrossShards
     private boolean mayHelp(final RejectReason reason)
     {
         return (reason == WRONG_SHARD || reason == ACTION_UNDER_WAY) && links.count() > 1 &&
-            operator.core().session().behaviourVersion() >= Feature.GATHERED_ACTIONS.behaviour() &&
             IntStream.range(0, links.count()).allMatch(links::isConnected);
     }
 

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * @param addresses     from where it may be used, separated by commas, up to 128 characters; empty for anywhere.
  * @param credential    up to {@link #CREDENTIAL_LENGTH} bytes: the public key, or the secret as a gateway sealed it,
  *                      never in plain. The venue gives it back with zeros up to that length.
- * @param mayWithdraw   whether it may register destinations and ask for withdrawals. Needs behaviour 10.
+ * @param mayWithdraw   whether it may register destinations and ask for withdrawals.
  */
 public record ApiKey(
     String keyId,

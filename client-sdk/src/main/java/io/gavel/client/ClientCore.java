@@ -308,8 +308,7 @@ final class ClientCore implements ShardCore
         return future;
     }
 
-    @Override
-    public int behaviourVersion()
+    int behaviourVersion()
     {
         return session().behaviourVersion();
     }
@@ -471,7 +470,7 @@ final class ClientCore implements ShardCore
     // Each page of a list goes through the venue's log, so a list is not fetched for a symbol that it would lack.
     private boolean isUnlisted(final String symbol, final Function<SymbolReplyDecoder, Integer> id)
     {
-        return session.behaviourVersion() >= Feature.SYMBOL_QUERIES.behaviour() &&
+        return Feature.SYMBOL_QUERIES.isIn(session.behaviourVersion()) &&
             (!Symbols.isSymbol(symbol) || 0 == await(ask(Queries.idOf(symbol, id))));
     }
 
@@ -517,13 +516,13 @@ final class ClientCore implements ShardCore
     /** Has the venue reject a command if another asset has taken this one's symbol. The asset may be null. */
     <E extends MessageEncoderFlyweight> E about(final Asset asset, final E command)
     {
-        return asset == null || session.behaviourVersion() < Feature.SYMBOL_CLAIMS.behaviour() ? command :
+        return asset == null ? command :
             Message.claim(command, Symbols.ASSET_MARK, asset.assetId(), asset.symbol());
     }
 
     <E extends MessageEncoderFlyweight> E about(final Listing instrument, final E command)
     {
-        return instrument == null || session.behaviourVersion() < Feature.SYMBOL_CLAIMS.behaviour() ? command :
+        return instrument == null ? command :
             Message.claim(command, Symbols.INSTRUMENT_MARK, instrument.instrumentId(), instrument.symbol());
     }
 

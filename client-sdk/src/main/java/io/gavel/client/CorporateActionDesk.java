@@ -17,7 +17,7 @@ import static io.gavel.client.transport.Message.message;
 /**
  * Splits, dividends and changes of symbol. Each cancels the open orders in the asset's instruments. The report comes
  * when the action has begun, and its resultId is the actionId; {@link #newest()} tells when it has ended. Request keys
- * work as at the {@link LedgerDesk}. Needs behaviour 6, and fails as {@link GavelOperator} does.
+ * work as at the {@link LedgerDesk}. It fails as {@link GavelOperator} does.
  */
 public final class CorporateActionDesk
 {
@@ -88,7 +88,7 @@ public final class CorporateActionDesk
         final Asset of = renamed(asset, symbol, requestKey);
         final ChangeSymbolEncoder command = operator.core().about(of, message(new ChangeSymbolEncoder()))
             .requestKey(requestKey).assetId(of.assetId()).symbol(symbol).why(operator.why());
-        final CompletableFuture<AdminReport> answer = operator.submitSymbol(symbol, command);
+        final CompletableFuture<AdminReport> answer = operator.submit(command);
         return !operator.route().isSpread() ? answer :
             answer.thenCompose((first) -> new ActionAcrossShards(operator, of, command).retryRename(symbol, first));
     }

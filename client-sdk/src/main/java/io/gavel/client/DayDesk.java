@@ -70,8 +70,7 @@ public final class DayDesk
 
     /**
      * Ends the day of the instruments without a calendar at this time of each day: their orders for the day expire,
-     * and their figures and daily limits begin anew. The zone's offsets go with it as with a calendar. Needs
-     * behaviour 5.
+     * and their figures and daily limits begin anew. The zone's offsets go with it as with a calendar.
      */
     public CompletableFuture<AdminReport> setRoll(final DayRoll roll)
     {
@@ -79,7 +78,7 @@ public final class DayDesk
             TradingHours.transitions(roll.zone(), Instant.now()));
     }
 
-    /** Days no longer roll by themselves. Needs behaviour 5. */
+    /** Days no longer roll by themselves. */
     public CompletableFuture<AdminReport> stopRoll()
     {
         return roll(NEVER, "", List.of());
@@ -128,7 +127,7 @@ public final class DayDesk
     {
         return operator.submit(operator.core().about(instrument, message(new HaltEncoder()))
             .instrumentId(instrument == THE_MARKET ? 0 : instrument.instrumentId()).why(operator.why())
-            .stopKey(instrument == THE_MARKET ? operator.route().newStopKey(HaltEncoder.stopKeySinceVersion()) : 0));
+            .stopKey(instrument == THE_MARKET ? operator.route().newStopKey() : 0));
     }
 
     /**
@@ -154,6 +153,6 @@ public final class DayDesk
         return operator.submit(operator.core().about(instrument, message(new ResumeTradingEncoder()))
             .auctionNs(auction.toNanos()).instrumentId(instrument == THE_MARKET ? 0 : instrument.instrumentId())
             .why(operator.why()).stopKey(
-            instrument == THE_MARKET ? operator.route().newStopKey(ResumeTradingEncoder.stopKeySinceVersion()) : 0));
+            instrument == THE_MARKET ? operator.route().newStopKey() : 0));
     }
 }

@@ -28,8 +28,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
  * {@link QueryRejectedException} for participants.
  *
  * <p>Lists come in pages, by ascending id. Their cursor {@code after} is {@link DirectoryPage#NO_CURSOR}, a page's
- * {@link DirectoryPage#next()}, or the id of a row. From behaviour 18 on, the venue answers from indexes. Before that,
- * these calls filter its whole lists.
+ * {@link DirectoryPage#next()}, or the id of a row. The venue answers staff from indexes.
  */
 public final class DirectoryDesk
 {
@@ -59,14 +58,14 @@ public final class DirectoryDesk
         return client.ask(DirectoryQueries.participants(after));
     }
 
-    /** Those whose names begin so, in whatever case. From behaviour 18 on, they come in the order of their names. */
+    /** Those whose names begin so, in whatever case. They come in the order of their names. */
     public CompletableFuture<DirectoryPage<Participant>> participants(final String prefix, final long after)
     {
         return orElse(named(Selection.NAME_PREFIX, prefix, after), () -> filtered(participants(after),
             (each) -> completedFuture(each.name().regionMatches(true, 0, prefix, 0, prefix.length()))));
     }
 
-    /** Staff, services and member firms: all but the traders who have signed up. Before behaviour 18, everybody. */
+    /** Staff, services and member firms: all but the traders who have signed up. */
     public CompletableFuture<DirectoryPage<Participant>> members(final long after)
     {
         return orElse(named(Selection.MEMBERS, "", after), () -> participants(after));
@@ -79,12 +78,10 @@ public final class DirectoryDesk
             () -> filtered(participants(after), (each) -> hasLimits(Scope.PARTICIPANT, each.participantId())));
     }
 
-    /** Of those who have an LEI or required terms. Before behaviour 20, nobody has. */
+    /** Of those who have an LEI or required terms. */
     public CompletableFuture<DirectoryPage<ParticipantTerms>> terms(final long after)
     {
-        return client.ask(DirectoryQueries.terms(after)).exceptionallyCompose((failure) ->
-            Futures.cause(failure) instanceof VersionMismatchException ?
-            completedFuture(new DirectoryPage<>(List.of(), NO_CURSOR)) : failedFuture(failure));
+        return client.ask(DirectoryQueries.terms(after));
     }
 
     /** Empty where there is no such participant. */
@@ -167,7 +164,7 @@ public final class DirectoryDesk
         });
     }
 
-    // An older venue has no indexes, and only staff may use them.
+    // Only staff may use the indexes.
     private static <T> CompletableFuture<T> orElse(
         final CompletableFuture<T> fromIndex, final Supplier<CompletableFuture<T>> fromList)
     {
@@ -176,7 +173,7 @@ public final class DirectoryDesk
             final Throwable cause = Futures.cause(failure);
             final boolean isDenied =
                 cause instanceof QueryRejectedException e && e.reason() == RejectReason.NOT_PERMITTED;
-            return isDenied || cause instanceof VersionMismatchException ? fromList.get() : failedFuture(failure);
+            return isDenied ? fromList.get() : failedFuture(failure);
         });
     }
 

@@ -9,7 +9,7 @@ package io.gavel.client;
  * @param takerRate       of the order that arrived, 0 to 100,000.
  * @param auctionRate     of both orders in an auction, 0 to 100,000.
  * @param makerRebateRate that the order that rested earns, up to the taker's fee of the trade: 0 to 100,000. The
- *                        makerRate is 0 then. Needs behaviour 10.
+ *                        makerRate is 0 then.
  */
 public record FeeRates(
     int participantId, int feeClass, int makerRate, int takerRate, int auctionRate, int makerRebateRate)

@@ -30,8 +30,8 @@ import static io.gavel.client.transport.Message.message;
 
 /**
  * Deposits and withdrawals through a custodian. Each call says whose it is: a trader's, the custodian's, or that of
- * staff. An operator may stand in for the custodian. Calls fail as those of {@link GavelOperator} do, and need
- * behaviour 10. The resultId of a command on a payment is its paymentId.
+ * staff. An operator may stand in for the custodian. Calls fail as those of {@link GavelOperator} do.
+ * The resultId of a command on a payment is its paymentId.
  */
 public final class FundingDesk
 {
@@ -86,7 +86,7 @@ public final class FundingDesk
 
     /**
      * An operator's calls, where {@link #reportDeposit}, {@link #restate} and {@link #endReconciliation} are for the
-     * list of one custodian, which may be a former one. Needs behaviour 12.
+     * list of one custodian, which may be a former one.
      */
     public FundingDesk forCustodian(final int participantId)
     {
@@ -104,8 +104,7 @@ public final class FundingDesk
     /**
      * The same calls, where {@link #reportDeposit}, {@link #complete} and {@link #restate} book a payment at its place
      * among the corporate actions. It is rejected as {@code NOT_RECONCILED} while an action before it is missing.
-     * Later splits convert it, and later dividends are paid or charged. Behaviour 12 rejects such a late one as
-     * {@code CORPORATE_ACTION_MISSED}.
+     * Later splits convert it, and later dividends are paid or charged.
      *
      * @param version {@link FundedAsset#assetVersion()} when the payment was made; 0 for not given.
      */
@@ -163,7 +162,7 @@ public final class FundingDesk
      */
     public CommandFuture<AdminReport> setTerms(final FundingTerms terms)
     {
-        return setTerms(terms, core.behaviourVersion() >= Feature.CONTROLLED_CUSTODY.behaviour());
+        return setTerms(terms, Feature.CONTROLLED_CUSTODY.isIn(core.behaviourVersion()));
     }
 
     /** The same without turning two-person control on. While it is off, one operator can pay out alone. */
@@ -240,7 +239,7 @@ public final class FundingDesk
         return withdraw(withdrawal, keyId, false);
     }
 
-    /** The same, but the fee comes out of the amount, and the destination gets the rest. Needs behaviour 13. */
+    /** The same, but the fee comes out of the amount, and the destination gets the rest. */
     public CommandFuture<AdminReport> withdrawIncludingFee(final Withdrawal withdrawal, final String keyId)
     {
         return withdraw(withdrawal, keyId, true);
@@ -375,7 +374,7 @@ public final class FundingDesk
 
     /**
      * An operator says where a payment belongs among the corporate actions, and the venue corrects shares and
-     * dividends. It is safe to repeat, and needs behaviour 13.
+     * dividends. It is safe to repeat.
      *
      * @param asset          today's symbol of its asset, or of another that has had the same symbol.
      * @param beforeActionId the asset's first action after the payment; 0 for none so far.
@@ -387,7 +386,7 @@ public final class FundingDesk
             .beforeActionId(beforeActionId).assetId(of.assetId()).why(why), null);
     }
 
-    /** A page of the payments that staff has to {@link #place} before an asset's wait can end. Needs behaviour 13. */
+    /** A page of the payments that staff has to {@link #place} before an asset's wait can end. */
     public CompletableFuture<PaymentPage> unplaced(final String asset, final long cursor)
     {
         return page(PaymentView.UNPLACED, 0, null, AdminChecks.symbol(asset), cursor);

@@ -22,7 +22,6 @@ import io.gavel.schema.Role;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Epochs;
-import io.gavel.venue.Feature;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
 import io.gavel.venue.OrderParties;
@@ -59,7 +58,6 @@ import static io.gavel.client.transport.Message.message;
  */
 public final class GavelClient implements AutoCloseable
 {
-    private static final int SHARDS_BEHAVIOUR = 9;
     private static final String JDK_MEMORY = "jdk.internal.misc";
     private static final Duration GRACE_MIN = Duration.ofSeconds(5);
     private static final Duration TIMEOUT_MIN = Duration.ofSeconds(1);
@@ -164,8 +162,7 @@ public final class GavelClient implements AutoCloseable
     /** Asks whether the venue has shards, also where this client sees only one of them. */
     public CompletableFuture<Boolean> hasShards()
     {
-        return behaviourVersion() < SHARDS_BEHAVIOUR ? CompletableFuture.completedFuture(false) :
-            ask(ShardQueries.placement()).thenApply((placement) -> placement.map().isSharded());
+        return ask(ShardQueries.placement()).thenApply((placement) -> placement.map().isSharded());
     }
 
     /** The shards of the venue. It needs a client that was connected with {@link Context#allShards()}. */
@@ -242,7 +239,6 @@ public final class GavelClient implements AutoCloseable
      * This client with a deadline on each command that is sent through it. The venue rejects a command that enters its
      * log after that time as {@code DEADLINE_PASSED}, however long the client or its journal has kept it. Queries, and
      * the commands of {@link #operator()}, have none. It costs nothing to make, and needs no closing.
-     * Needs behaviour 3.
      *
      * @param deadline by the venue's clock, which {@link Report#timeNs()} shows.
      */
@@ -304,7 +300,7 @@ public final class GavelClient implements AutoCloseable
         final boolean isInDoubt = core.cache().isInDoubt;
         final Listing instrument = core.instrument(order.symbol());
         final NewOrderSingleEncoder message = order.encode(instrument, clOrdIds::next);
-        if (order.nextActionId != 0 && route.isSpread() && behaviourVersion() >= Feature.WHOLE_MOVES.behaviour())
+        if (order.nextActionId != 0 && route.isSpread())
         {
             // The asset's former shards count too. Who names a shard means that shard's log alone.
             message.nextActionId(-order.nextActionId);
@@ -345,7 +341,7 @@ public final class GavelClient implements AutoCloseable
     }
 
     /**
-     * Cancels an order only if it is as described. Needs behaviour 3.
+     * Cancels an order only if it is as described.
      *
      * @return completes with {@code CANCELED}, or {@code CANCEL_REJECTED}: as {@code ORDER_MISMATCH} where it is not.
      */
@@ -375,7 +371,7 @@ public final class GavelClient implements AutoCloseable
         final Listing instrument = replace.symbol() != null ? core.instrument(replace.symbol()) : known;
         if (instrument != null)
         {
-            return submit(replace.encode(instrument, ReplaceOrder.canNameInstrument(core)), instrument);
+            return submit(replace.encode(instrument), instrument);
         }
         final CommandFuture<ExecutionReport> future = core.newCommandFuture();
         final ReplaceOrder terms = replace.copy();
@@ -401,8 +397,7 @@ public final class GavelClient implements AutoCloseable
     {
         if (order != null)
         {
-            submit(terms.encode(order.instrument(), ReplaceOrder.canNameInstrument(core)),
-                order.instrument(), future);
+            submit(terms.encode(order.instrument()), order.instrument(), future);
         }
         else if (failure instanceof QueryRejectedException)
         {
@@ -466,7 +461,7 @@ public final class GavelClient implements AutoCloseable
 
     /**
      * For a gateway: puts an order that it has refused itself into the audit trail of the trader for whom this client
-     * acts. Needs behaviour 22.
+     * acts.
      */
     public CommandFuture<CommandReport> recordRefusal(final RefusedOrder order)
     {
@@ -495,7 +490,7 @@ public final class GavelClient implements AutoCloseable
         AdminChecks.check(accountId >= 0, "accountId " + accountId + ": expected an account, or 0 for all");
         final Scope scope = accountId == 0 ? Scope.PARTICIPANT : Scope.ACCOUNT;
         final long ownerId = accountId == 0 ? participantId() : accountId;
-        final long key = route.newStopKey(KillEncoder.stopKeySinceVersion());
+        final long key = route.newStopKey();
         return submit(isEngaged ?
             message(new KillEncoder()).ownerId(ownerId).scope(scope).why(GavelOperator.UNSPECIFIED).stopKey(key) :
             message(new ReleaseEncoder()).ownerId(ownerId).scope(scope).why(GavelOperator.UNSPECIFIED).stopKey(key),
@@ -572,7 +567,7 @@ public final class GavelClient implements AutoCloseable
         return ask(Queries.listings());
     }
 
-    /** When the day ends for instruments without a calendar; empty where days do not roll. Needs behaviour 5. */
+    /** When the day ends for instruments without a calendar; empty where days do not roll. */
     public CompletableFuture<Optional<DayRoll>> dayRoll()
     {
         return ask(Queries.dayRoll());
@@ -584,7 +579,7 @@ public final class GavelClient implements AutoCloseable
         return ask(Queries.assets());
     }
 
-    /** The outside ids, such as ISINs, of the assets that have one, by assetId. Before behaviour 8 none has. */
+    /** The outside ids, such as ISINs, of the assets that have one, by assetId. */
     public CompletableFuture<Map<Integer, String>> outsideIds()
     {
         return ask(Queries.outsideIds());
@@ -592,7 +587,6 @@ public final class GavelClient implements AutoCloseable
 
     /**
      * The splits, dividends and changes of symbol since the venue activated behaviour 8, oldest first. For every role.
-     * Before that it fails with {@link VersionMismatchException}; see {@link #behaviourVersion()}.
      *
      * @param afterActionId only actions with a greater id; 0 for all.
      */
@@ -724,7 +718,7 @@ public final class GavelClient implements AutoCloseable
     }
 
     /**
-     * The worth limits of a participant and its accounts, with their use. Needs behaviour 20.
+     * The worth limits of a participant and its accounts, with their use.
      *
      * @param participantId -1 for all that one may see: one's own, or everybody's for operators and risk officers.
      */
@@ -734,7 +728,7 @@ public final class GavelClient implements AutoCloseable
             ask(WorthQueries.of(participantId));
     }
 
-    /** The venue's id, and where it was restored. Needs behaviour 4. */
+    /** The venue's id, and where it was restored. */
     public CompletableFuture<Epochs> epochs()
     {
         return route.isMerged() ? ask(ShardQueries.placement()).thenCompose((placement) -> placement.map().isSharded() ?
@@ -742,7 +736,7 @@ public final class GavelClient implements AutoCloseable
             ask(Queries.epochs());
     }
 
-    /** What this participant pays now in each fee class, by ascending class from 0. Needs behaviour 3. */
+    /** What this participant pays now in each fee class, by ascending class from 0. */
     public CompletableFuture<List<FeeRates>> fees()
     {
         return ask(Queries.fees());
@@ -754,7 +748,7 @@ public final class GavelClient implements AutoCloseable
         return ask(Queries.feeStanding());
     }
 
-    /** The rates of each tier. Needs behaviour 10. */
+    /** The rates of each tier. */
     public CompletableFuture<FeeTiers> feeTiers()
     {
         return ask(Queries.feeTiers());
@@ -788,13 +782,7 @@ public final class GavelClient implements AutoCloseable
     /** Those of {@link #apiKeys()} that a participant has. */
     public CompletableFuture<List<ApiKey>> apiKeysOf(final int participantId)
     {
-        if (behaviourVersion() < Feature.KEY_ROWS.behaviour())
-        {
-            return apiKeys().thenApply(
-                (all) -> all.stream().filter((key) -> key.participantId() == participantId).toList());
-        }
-        return ask(KeyQueries.lookUp(participantId, List.of()))
-            .thenApply((own) -> own.stream().map(OwnedKey::key).toList());
+        return lookUpKeys(participantId, List.of()).thenApply((own) -> own.stream().map(OwnedKey::key).toList());
     }
 
     /** The one of {@link #apiKeys()} that has an id. */
@@ -808,14 +796,14 @@ public final class GavelClient implements AutoCloseable
     {
         AdminChecks.check(keyIds.size() <= OwnedKey.ASKED_MAX, "ask for at most " + OwnedKey.ASKED_MAX + " keys");
         final List<String> ids = keyIds.stream().filter(ApiKey::isId).distinct().sorted().toList();
-        if (behaviourVersion() >= Feature.KEY_ROWS.behaviour())
-        {
-            return ask(KeyQueries.lookUp(-1, ids));
-        }
-        return Futures.all(ids.stream().map((id) -> ask(KeyQueries.from(id))
-            .thenApply((next) -> next.stream().filter((key) -> key.keyId().equals(id)).toList())).toList()).thenApply(
-                (found) -> found.stream().flatMap(List::stream).map((key) -> new OwnedKey(key, Role.NULL_VAL))
-                .toList());
+        return lookUpKeys(-1, ids);
+    }
+
+    private CompletableFuture<List<OwnedKey>> lookUpKeys(final int participantId, final List<String> ids)
+    {
+        return Futures.untilActivated(ask(KeyQueries.lookUp(participantId, ids)), () -> apiKeys().thenApply((all) ->
+            all.stream().filter((key) -> key.participantId() == participantId || ids.contains(key.keyId()))
+            .map((key) -> new OwnedKey(key, Role.NULL_VAL)).toList()));
     }
 
     /**
@@ -837,7 +825,7 @@ public final class GavelClient implements AutoCloseable
 
     /**
      * Changes the password of who is logged on, and ends the participant's other sessions. This client goes on, and
-     * uses the new password when it next logs on. Needs behaviour 2.
+     * uses the new password when it next logs on.
      */
     public CompletableFuture<AdminReport> changePassword(final char[] password)
     {

@@ -6,13 +6,11 @@ import io.gavel.schema.*;
 import io.gavel.schema.AddApiKeyEncoder;
 import io.gavel.schema.LiftLeaseEncoder;
 import io.gavel.schema.SetCapacityEncoder;
-import io.gavel.schema.SetStrictEncoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Feature;
 import io.gavel.venue.Lei;
 import io.gavel.venue.Listing;
 import io.gavel.venue.OrderParties;
-import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.ScramSha256;
 import io.gavel.venue.Symbols;
 import io.gavel.venue.Why;
@@ -70,40 +68,15 @@ public final class GavelOperator
         return core.instrument(symbol);
     }
 
-    /** For a command that gives something a symbol, which an older venue would only call invalid. */
-    CompletableFuture<AdminReport> submitSymbol(final String symbol, final MessageEncoderFlyweight message)
-    {
-        final int behaviour = core.session().behaviourVersion();
-        final int needed = SchemaVersion.behaviourOf(SchemaVersion.ACTION_LOG);
-        return behaviour >= needed || Symbols.isPlain(symbol) ? submit(message) : CompletableFuture.failedFuture(
-            new VersionMismatchException("symbol '" + symbol + "' needs behaviour " + needed +
-                ", and the venue follows behaviour " + behaviour + ": nothing was sent. Its operator has to upgrade " +
-                "the nodes and run ./gavel activate " + needed, null));
-    }
-
     CompletableFuture<AdminReport> submit(final MessageEncoderFlyweight message)
     {
         return submit(message, null);
     }
 
-    private CompletableFuture<AdminReport> send(final MessageEncoderFlyweight message, final Listing instrument)
-    {
-        return route.submit(Message.bytes(message), instrument, Message.ONESELF, core.newCommandFuture());
-    }
-
     /** For a command that goes to the shard of an instrument which it does not name. */
     CompletableFuture<AdminReport> submit(final MessageEncoderFlyweight message, final Listing instrument)
     {
-        if (Why.isAscii(why))
-        {
-            return send(message, instrument);
-        }
-        final int behaviour = core.session().behaviourVersion();
-        final int needed = SchemaVersion.behaviourOf(SchemaVersion.UNATTENDED);
-        return behaviour >= needed ? send(message, instrument) : CompletableFuture.failedFuture(
-            new VersionMismatchException("why '" + why + "' is not ASCII, which needs behaviour " + needed +
-                ", and the venue follows behaviour " + behaviour + ": nothing was sent. Give the reason in ASCII, " +
-                "or upgrade the nodes and run ./gavel activate " + needed, null));
+        return route.submit(Message.bytes(message), instrument, Message.ONESELF, core.newCommandFuture());
     }
 
     Route route()
@@ -119,7 +92,7 @@ public final class GavelOperator
     /**
      * The same calls, with a reason.
      *
-     * @param newWhy one line of 1 to 64 bytes in UTF-8. Letters outside ASCII need behaviour 5.
+     * @param newWhy one line of 1 to 64 bytes in UTF-8.
      * @return a view whose commands, and those of its desks, carry this reason.
      * @throws IllegalArgumentException where it is no such text.
      */
@@ -142,16 +115,7 @@ public final class GavelOperator
     }
 
     /**
-     * Makes the nodes refuse callers that do not prove who they are, or serve them again. Clients and gateways of
-     * release 113992e2 are such callers. A new venue is strict. Needs behaviour 2.
-     */
-    public CompletableFuture<AdminReport> setStrict(final boolean isStrict)
-    {
-        return submit(message(new SetStrictEncoder()).strict((short)(isStrict ? 1 : 0)).why(why));
-    }
-
-    /**
-     * Opens a venue that a restore has left closed. Needs behaviour 22. Each shard is opened by itself: call it on
+     * Opens a venue that a restore has left closed. Each shard is opened by itself: call it on
      * {@link GavelClient#shard(int)}.
      */
     public CompletableFuture<AdminReport> openVenue()
@@ -176,7 +140,7 @@ public final class GavelOperator
 
     /**
      * Sets how much memory the state may take on each node. The venue refuses more than the leader's heap holds, and
-     * does not know the other nodes' heaps. Needs behaviour 5.
+     * does not know the other nodes' heaps.
      */
     public CompletableFuture<AdminReport> setCapacity(final long capacityBytes)
     {
@@ -235,7 +199,7 @@ public final class GavelOperator
     /**
      * Adds an asset: money, a share, a coin.
      *
-     * @param symbol   up to 16 of A-Z, 0-9, '.', '-' and '/'; from behaviour 8 on, any of {@link Symbols}.
+     * @param symbol   one that {@link Symbols} allows.
      * @param decimals 0 to 12.
      * @return the report; its resultId is the assetId.
      */
@@ -243,13 +207,13 @@ public final class GavelOperator
     {
         AdminChecks.check(decimals >= 0 && decimals <= DECIMALS_MAX,
             "decimals " + decimals + ": expected 0 to " + DECIMALS_MAX);
-        return submitSymbol(symbol, message(new AddAssetEncoder())
+        return submit(message(new AddAssetEncoder())
             .decimals((short)decimals).symbol(AdminChecks.symbol(symbol)).why(why));
     }
 
     /**
      * Gives an asset the id by which it is known elsewhere, such as an ISIN. A change of symbol keeps it. The report
-     * says DUPLICATE_OUTSIDE_ID where another asset has it, and ALREADY_SO where this one has. Needs behaviour 8.
+     * says DUPLICATE_OUTSIDE_ID where another asset has it, and ALREADY_SO where this one has.
      *
      * @param asset     its symbol.
      * @param outsideId up to 64 printable ASCII characters without spaces, compared exactly; null or empty for none.
@@ -265,7 +229,7 @@ public final class GavelOperator
      * Lists an instrument with {@link Collar#DEFAULT}, or before behaviour 23 without a collar. A tick of one lot has
      * to be worth a whole number of the quote asset's smallest unit.
      *
-     * @param symbol   up to 16 of A-Z, 0-9, '.', '-' and '/'; from behaviour 8 on, any of {@link Symbols}.
+     * @param symbol   one that {@link Symbols} allows.
      * @param base     symbol of the asset that is bought and sold.
      * @param quote    symbol of the asset that it is paid in.
      * @param tickSize smallest step of its price, &gt; 0.
@@ -275,7 +239,7 @@ public final class GavelOperator
     public CompletableFuture<AdminReport> addInstrument(
         final String symbol, final String base, final String quote, final BigDecimal tickSize, final BigDecimal lotSize)
     {
-        final boolean takesCollar = core.behaviourVersion() >= Feature.LISTED_COLLARS.behaviour();
+        final boolean takesCollar = Feature.LISTED_COLLARS.isIn(core.behaviourVersion());
 
         return addInstrument(symbol, base, quote, tickSize, lotSize, takesCollar ? Collar.DEFAULT : Collar.NONE);
     }
@@ -292,7 +256,7 @@ public final class GavelOperator
         final long lots = AdminChecks.lotSize(lotSize, baseAsset);
         final Asset quoteAsset = asset(quote);
         final Listing listing = new Listing(0, symbol, baseAsset, quoteAsset, ticks, lots);
-        final CompletableFuture<AdminReport> answer = submitSymbol(symbol,
+        final CompletableFuture<AdminReport> answer = submit(
             core.about(baseAsset, core.about(quoteAsset, message(new AddInstrumentEncoder()))).tickSize(ticks)
             .lotSize(lots).baseAssetId(baseAsset.assetId()).quoteAssetId(quoteAsset.assetId()).symbol(symbol).why(why)
             .referencePriceTicks(OrderChecks.ticksOrNone(collar.referencePrice(), listing))
@@ -358,7 +322,7 @@ public final class GavelOperator
 
     /**
      * Gives a participant a new password, and ends its other sessions. Every role may do so for itself: this client
-     * then goes on, and uses the new password when it next logs on. Needs behaviour 2.
+     * then goes on, and uses the new password when it next logs on.
      *
      * @param password not empty. Only a salted verifier of it leaves this process.
      */
@@ -383,20 +347,20 @@ public final class GavelOperator
 
     /**
      * Locks a participant out, and its drop copy readers with it. Its sessions end, its API keys are revoked for good,
-     * and its open orders are cancelled. The last operator is refused as {@code LAST_OPERATOR}. Needs behaviour 2.
+     * and its open orders are cancelled. The last operator is refused as {@code LAST_OPERATOR}.
      */
     public CompletableFuture<AdminReport> disableParticipant(final int participantId)
     {
         return submit(message(new DisableParticipantEncoder()).participantId(participantId).why(why));
     }
 
-    /** Lets a disabled participant log on again, with the password that it has. Needs behaviour 2. */
+    /** Lets a disabled participant log on again, with the password that it has. */
     public CompletableFuture<AdminReport> enableParticipant(final int participantId)
     {
         return submit(message(new EnableParticipantEncoder()).participantId(participantId).why(why));
     }
 
-    /** Sets a participant's legal entity identifier, or removes it by an empty one. Needs behaviour 20. */
+    /** Sets a participant's legal entity identifier, or removes it by an empty one. */
     public CompletableFuture<AdminReport> setLei(final int participantId, final String lei)
     {
         AdminChecks.check(lei != null && (lei.isEmpty() || Lei.isValid(lei)),
@@ -406,7 +370,7 @@ public final class GavelOperator
 
     /**
      * Has a participant's orders rejected as {@code PARTIES_REQUIRED} unless they have these terms. It replaces the
-     * earlier set. Open orders stay, and can always be reduced or cancelled. Needs behaviour 20.
+     * earlier set. Open orders stay, and can always be reduced or cancelled.
      */
     public CompletableFuture<AdminReport> requireTerms(final int participantId, final Set<OrderParties.Term> terms)
     {
@@ -418,7 +382,7 @@ public final class GavelOperator
 
     /**
      * Gives a participant another role. Its other sessions end, its API keys are revoked, and its open orders are
-     * cancelled where the role may not trade. The last operator is refused as {@code LAST_OPERATOR}. Needs behaviour 2.
+     * cancelled where the role may not trade. The last operator is refused as {@code LAST_OPERATOR}.
      *
      * @param ofParticipantId whose executions a {@code DROP_COPY_READER} reads; else {@link #NO_PARTICIPANT}.
      */
@@ -431,7 +395,7 @@ public final class GavelOperator
 
     /**
      * Replaces the credential of an API key by the same secret, sealed for another master key. It is rejected as
-     * {@code ALREADY_SO} where the key is gone, or has changed since it was read. Needs behaviour 2.
+     * {@code ALREADY_SO} where the key is gone, or has changed since it was read.
      *
      * @param key        as the venue gave it.
      * @param credential of {@link ApiKey#CREDENTIAL_LENGTH} bytes.
@@ -469,7 +433,7 @@ public final class GavelOperator
         return submit(message(new HashStateEncoder()).why(why));
     }
 
-    /** As {@link #hashState()}, but trading goes on, and the report's resultId is 0. It needs behaviour 19. */
+    /** As {@link #hashState()}, but trading goes on, and the report's resultId is 0. */
     public CompletableFuture<AdminReport> hashStateInBackground()
     {
         return submit(message(new HashStateEncoder()).why(why).background((short)1));

@@ -52,7 +52,7 @@ public final class InstrumentDesk
 
     /**
      * Delists an instrument: its open orders are cancelled, its limits end, and new orders are rejected as
-     * {@code INSTRUMENT_DELISTED}. Balances stay, and its trades can still be busted. Needs behaviour 5.
+     * {@code INSTRUMENT_DELISTED}. Balances stay, and its trades can still be busted.
      */
     public CompletableFuture<AdminReport> delist(final String symbol)
     {
@@ -64,7 +64,7 @@ public final class InstrumentDesk
     /**
      * Gives a symbol another tick or lot. Its open orders are cancelled, and it goes on under a new instrument id.
      * Group, class of fees, collar, halt, last price and the limits in this instrument are converted. Limits in lots
-     * that are for every instrument count in the new lot. Needs behaviour 5.
+     * that are for every instrument count in the new lot.
      *
      * @param tickSize smallest step of its price; null keeps it.
      * @param lotSize  smallest quantity; null keeps it.

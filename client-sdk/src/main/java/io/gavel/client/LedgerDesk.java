@@ -6,7 +6,6 @@ import io.gavel.client.query.Query;
 import io.gavel.schema.*;
 import io.gavel.schema.SetFeeTiersEncoder;
 import io.gavel.venue.Asset;
-import io.gavel.venue.Feature;
 import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
@@ -14,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 import static io.gavel.client.transport.Message.message;
 
@@ -121,24 +119,23 @@ public final class LedgerDesk
 
     /**
      * Removes a participant's own rates in a class, if it has any. It then pays those of its tier, or the common ones.
-     * Needs behaviour 12.
      */
     public CompletableFuture<AdminReport> removeFees(final int participantId, final int feeClass)
     {
         AdminChecks.check(participantId >= 0, "participantId " + participantId + ": expected a participant");
         AdminChecks.feeClass(feeClass, 0);
 
-        return withParticipantFees(() -> operator.submit(message(new SetFeesEncoder()).participantId(participantId)
-            .feeClass(feeClass).makerRate(NO_RATE).takerRate(NO_RATE).auctionRate(NO_RATE).why(operator.why())));
+        return operator.submit(message(new SetFeesEncoder()).participantId(participantId)
+            .feeClass(feeClass).makerRate(NO_RATE).takerRate(NO_RATE).auctionRate(NO_RATE).why(operator.why()));
     }
 
-    /** What a trader pays now in each fee class, from class 0. For risk officers too. Needs behaviour 12. */
+    /** What a trader pays now in each fee class, from class 0. For risk officers too. */
     public CompletableFuture<List<FeeRates>> feesOf(final int participantId)
     {
         return askAbout(participantId, Queries.fees());
     }
 
-    /** A trader's tier and volume; empty where the venue has no tiers. For risk officers too. Needs behaviour 12. */
+    /** A trader's tier and volume; empty where the venue has no tiers. For risk officers too. */
     public CompletableFuture<Optional<FeeStanding>> feeStandingOf(final int participantId)
     {
         return askAbout(participantId, Queries.feeStanding());
@@ -149,19 +146,10 @@ public final class LedgerDesk
         AdminChecks.check(participantId > 0, "participantId " + participantId + ": expected a trader's");
         query.onBehalfOf(participantId);
 
-        return withParticipantFees(() -> operator.core().ask(query));
+        return operator.core().ask(query);
     }
 
-    private <T> CompletableFuture<T> withParticipantFees(final Supplier<CompletableFuture<T>> call)
-    {
-        final int needed = Feature.PARTICIPANT_FEES.behaviour();
-
-        return operator.core().session().behaviourVersion() >= needed ? call.get() : CompletableFuture.failedFuture(
-            new VersionMismatchException("asking for or removing a participant's rates needs behaviour " + needed +
-                ": run ./gavel activate " + needed, null));
-    }
-
-    /** Replaces the fee tiers. With another asset than before, all volumes begin at zero. Needs behaviour 10. */
+    /** Replaces the fee tiers. With another asset than before, all volumes begin at zero. */
     public CompletableFuture<AdminReport> setFeeTiers(final FeeTiers tiers)
     {
         AdminChecks.check(tiers.rows().size() <= TIER_ROWS_MAX,
@@ -194,7 +182,7 @@ public final class LedgerDesk
 
     /**
      * Pays an account's whole debt from somebody else's account, such as the venue's own. A repeat is rejected as
-     * {@code ALREADY_SO}. Needs behaviour 12.
+     * {@code ALREADY_SO}.
      */
     public CompletableFuture<AdminReport> payDebt(final long accountId, final String asset, final long payerAccountId)
     {
@@ -208,7 +196,7 @@ public final class LedgerDesk
         return operator.submit(debt(accountId, asset).writeOff((short)1));
     }
 
-    /** Frees a trader who is held back for this balance's payments that wait for booking. Needs behaviour 15. */
+    /** Frees a trader who is held back for this balance's payments that wait for booking. */
     public CompletableFuture<AdminReport> endHold(final long accountId, final String asset)
     {
         return operator.submit(debt(accountId, asset).endHold((short)1));
@@ -278,7 +266,7 @@ public final class LedgerDesk
             .instrumentId(newest.instrumentId()), newest);
     }
 
-    /** All rates that were set, and the account that fees go to. For risk officers too. Needs behaviour 5. */
+    /** All rates that were set, and the account that fees go to. For risk officers too. */
     public CompletableFuture<FeeTable> fees()
     {
         return operator.core().ask(Queries.feeTable());

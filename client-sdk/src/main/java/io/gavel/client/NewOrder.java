@@ -152,7 +152,7 @@ public final class NewOrder
 
     /**
      * An order that waits, in no book, for a better price, as a take profit does: a sell until the last trade was at
-     * its stop price or above, a buy at it or below. It is otherwise a stop order. Needs behaviour 3.
+     * its stop price or above, a buy at it or below. It is otherwise a stop order.
      *
      * @param price limit from then on; null for a market order.
      */
@@ -303,7 +303,7 @@ public final class NewOrder
     }
 
     /**
-     * Has the order rest or not be there: it never takes. From behaviour 3 on, the limit of a one-cancels-other order
+     * Has the order rest or not be there: it never takes. The limit of a one-cancels-other order
      * may have {@code REJECT} too.
      *
      * @param mode whether an order that would trade is rejected, or moved to one tick behind the best opposite price.
@@ -331,7 +331,7 @@ public final class NewOrder
         return this;
     }
 
-    /** Has a buyer by amount pay the fee on top of it, as far as the balance goes. Needs behaviour 3. */
+    /** Has a buyer by amount pay the fee on top of it, as far as the balance goes. */
     public NewOrder amountBeforeFee()
     {
         isAmountBeforeFee = true;
@@ -340,7 +340,7 @@ public final class NewOrder
 
     /**
      * Has a market buy rejected as {@code INSUFFICIENT_BALANCE} where the balance does not pay for it at the prices in
-     * the book. Without this it buys what it can. Needs behaviour 3. From behaviour 13, a buy stop without a limit is
+     * the book. Without this it buys what it can. A buy stop without a limit is
      * rejected if it has this.
      */
     public NewOrder requireFunds()
@@ -351,7 +351,7 @@ public final class NewOrder
 
     /**
      * Has the order rejected as {@code STOP_WOULD_TRIGGER} where the last trade has already reached its stop price.
-     * Without this it is triggered at once. Needs behaviour 3.
+     * Without this it is triggered at once.
      */
     public NewOrder requireStopToWait()
     {
@@ -361,7 +361,7 @@ public final class NewOrder
 
     /**
      * Takes the client's id of a closed order again on the same day. Each closed order can be named once, so this
-     * order too is placed once however often it is sent. Needs behaviour 3.
+     * order too is placed once however often it is sent.
      *
      * @param closedOrderId the venue's id of the order that had the client's id last.
      */
@@ -374,7 +374,7 @@ public final class NewOrder
     /**
      * Has the order rejected as {@code CORPORATE_ACTION_MISSED} where one of its assets has had a split, a dividend or
      * a change of symbol with a greater id, or has taken a symbol that such an action freed. Actions from before
-     * behaviour 8 do not count. Needs behaviour 8.
+     * behaviour 8 do not count.
      *
      * @param actionId the newest of {@link GavelClient#corporateActions(long)} that the order allows for; 0 for none.
      */
@@ -388,7 +388,7 @@ public final class NewOrder
         return this;
     }
 
-    /** Says whose order it is, and marks it. A short sale still needs the shares in the account. Needs behaviour 20. */
+    /** Says whose order it is, and marks it. A short sale still needs the shares in the account. */
     public NewOrder parties(final OrderParties parties)
     {
         this.parties = OrderChecks.parties(parties, side == Side.SELL);

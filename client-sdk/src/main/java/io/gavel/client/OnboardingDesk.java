@@ -12,8 +12,7 @@ import static io.gavel.client.transport.Message.message;
 
 /**
  * What the operator's sign-up service does, as a participant of the role ONBOARDING. Nothing can be erased from the
- * venue's log, so give these calls no personal data. They fail as those of {@link GavelOperator} do, and need
- * behaviour 10.
+ * venue's log, so give these calls no personal data. They fail as those of {@link GavelOperator} do.
  */
 public final class OnboardingDesk
 {
@@ -73,7 +72,7 @@ public final class OnboardingDesk
     }
 
     /**
-     * Sets the status of an onboarded trader's account. Only staff can end a suspension. From behaviour 12 on, a repeat
+     * Sets the status of an onboarded trader's account. Only staff can end a suspension. A repeat
      * does not undo a later decision: see {@link #keptStatus}.
      *
      * @param status    PENDING, VERIFIED or SUSPENDED.

@@ -15,7 +15,7 @@ import static io.gavel.client.transport.Message.message;
 /**
  * Two-person control. Under it, a command of staff that moves money or gives access is only kept as a proposal, and its
  * report has a {@link AdminReport#proposalId()}. It is carried out when another person confirms it. The calls fail as
- * those of {@link GavelOperator} do, and need behaviour 22.
+ * those of {@link GavelOperator} do.
  */
 public final class ProposalDesk
 {

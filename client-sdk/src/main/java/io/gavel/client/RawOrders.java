@@ -104,7 +104,7 @@ public final class RawOrders
 
     /**
      * Gives an open order a new price and total quantity, as {@link ReplaceOrder} does. It keeps its id, and is
-     * answered by {@code REPLACED} or {@code REPLACE_REJECTED}. From behaviour 5, another instrument than the order's
+     * answered by {@code REPLACED} or {@code REPLACE_REJECTED}. Another instrument than the order's
      * is rejected with {@code INSTRUMENT_CHANGED}.
      */
     public void replace(final long clOrdId, final Listing instrument, final long priceTicks, final long orderQtyLots)
@@ -113,14 +113,7 @@ public final class RawOrders
         final RawCommand command = core.rawCommand();
         final OrderCancelReplaceRequestEncoder replace =
             command.beginReplace().priceTicks(priceTicks).orderQtyLots(orderQtyLots);
-        if (ReplaceOrder.canNameInstrument(core))
-        {
-            replace.instrumentId(instrument.instrumentId());
-        }
-        else
-        {
-            Message.endFields(replace, OrderCancelReplaceRequestEncoder.stopPriceTicksEncodingOffset());
-        }
+        replace.instrumentId(instrument.instrumentId());
         putId(replace, clOrdId);
         submit(command, replace.putClOrdId(NO_ID, 0, 0), clOrdId, instrument);
     }

@@ -7,7 +7,6 @@ import io.gavel.schema.SelfTradePrevention;
 import io.gavel.schema.SelfTradeScope;
 import io.gavel.venue.Listing;
 import io.gavel.venue.OrderParties;
-import io.gavel.venue.SchemaVersion;
 
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -91,7 +90,7 @@ public final class ReplaceOrder
     /**
      * The order's symbol. It is needed only where this client has not seen the order: to turn prices into ticks, the
      * client must know what the order trades, and it remembers that of the orders it got reports of or asked for.
-     * From behaviour 5, another symbol than the order's is rejected with {@code INSTRUMENT_CHANGED}.
+     * Another symbol than the order's is rejected with {@code INSTRUMENT_CHANGED}.
      */
     public ReplaceOrder symbol(final String symbol)
     {
@@ -146,7 +145,7 @@ public final class ReplaceOrder
         return this;
     }
 
-    /** Makes the order post-only, as {@link NewOrder#postOnly(PostOnly)}: REJECT or REPRICE. Needs behaviour 3. */
+    /** Makes the order post-only, as {@link NewOrder#postOnly(PostOnly)}: REJECT or REPRICE. */
     public ReplaceOrder postOnly(final PostOnly mode)
     {
         if (mode != PostOnly.REJECT && mode != PostOnly.REPRICE)
@@ -157,7 +156,7 @@ public final class ReplaceOrder
         return this;
     }
 
-    /** Gives the order another instruction, as {@link NewOrder#selfTradePrevention}. Needs behaviour 3. */
+    /** Gives the order another instruction, as {@link NewOrder#selfTradePrevention}. */
     public ReplaceOrder selfTradePrevention(final SelfTradePrevention mode, final SelfTradeScope scope)
     {
         if (mode == null || scope == null)
@@ -171,7 +170,7 @@ public final class ReplaceOrder
 
     /**
      * Has a quantity that is not above the filled one end the order as filled, as FIX has it. Without this such a
-     * replace is rejected, and the order stays open. Needs behaviour 3.
+     * replace is rejected, and the order stays open.
      */
     public ReplaceOrder endIfFilled()
     {
@@ -179,14 +178,14 @@ public final class ReplaceOrder
         return this;
     }
 
-    /** Has the replace rejected where its new stop price is already reached. Needs behaviour 3. */
+    /** Has the replace rejected where its new stop price is already reached. */
     public ReplaceOrder requireStopToWait()
     {
         mustStopWait = true;
         return this;
     }
 
-    /** Restates the terms that this value has. The order keeps its other ones. Needs behaviour 20. */
+    /** Restates the terms that this value has. The order keeps its other ones. */
     public ReplaceOrder parties(final OrderParties parties)
     {
         this.parties = OrderChecks.parties(parties, true);
@@ -227,14 +226,8 @@ public final class ReplaceOrder
         return symbol;
     }
 
-    /** Whether the venue knows the field by which it refuses the ticks and lots of another instrument. */
-    static boolean canNameInstrument(final ClientCore core)
-    {
-        return core.session().behaviourVersion() >= SchemaVersion.behaviourOf(SchemaVersion.UNATTENDED);
-    }
-
     /** Checks the request, and writes it. */
-    OrderCancelReplaceRequestEncoder encode(final Listing instrument, final boolean isNamed)
+    OrderCancelReplaceRequestEncoder encode(final Listing instrument)
     {
         check();
         final long priceTicks = OrderChecks.ticksOrNone(price, instrument);
@@ -247,13 +240,8 @@ public final class ReplaceOrder
             .expireTimeNs(OrderChecks.timeNs("expireTime", expireTime)).postOnly(postOnly)
             .selfTradePrevention(selfTradePrevention).selfTradeScope(selfTradeScope)
             .endsIfFilled(Message.flag(endsIfFilled)).stopMustWait(Message.flag(mustStopWait && stopPrice != null))
-            .instrumentId(isNamed ? instrument.instrumentId() : 0);
+            .instrumentId(instrument.instrumentId());
         parties.write(replace.buffer(), replace.offset() + OrderCancelReplaceRequestEncoder.clientCodeEncodingOffset());
-        if (stopPrice == null && displayQuantity.signum() == 0 && expireTime == null && postOnly == 0 &&
-            selfTradeScope == 0 && !endsIfFilled && !isNamed && parties.isEmpty())
-        {
-            Message.endFields(replace, OrderCancelReplaceRequestEncoder.stopPriceTicksEncodingOffset());
-        }
         return replace.origClOrdId(origClOrdId).clOrdId(clOrdId);
     }
 

@@ -40,8 +40,7 @@ public final class RiskDesk
     }
 
     /**
-     * Sets a limit over all instruments of a quote asset. What is open, or was traded today, counts at once. Needs
-     * behaviour 20.
+     * Sets a limit over all instruments of a quote asset. What is open, or was traded today, counts at once.
      *
      * @param limit its {@link WorthLimit#cleared()} to take it away.
      */
@@ -93,7 +92,7 @@ public final class RiskDesk
     {
         AdminChecks.owner(scope, ownerId);
         return operator.submit(message(new KillEncoder()).ownerId(ownerId).scope(scope).why(operator.why())
-            .stopKey(operator.route().newStopKey(KillEncoder.stopKeySinceVersion())));
+            .stopKey(operator.route().newStopKey()));
     }
 
     /** Releases a kill switch, as {@link #kill} engages it; what it cancelled stays cancelled. */
@@ -101,7 +100,7 @@ public final class RiskDesk
     {
         AdminChecks.owner(scope, ownerId);
         return operator.submit(message(new ReleaseEncoder()).ownerId(ownerId).scope(scope).why(operator.why())
-            .stopKey(operator.route().newStopKey(KillEncoder.stopKeySinceVersion())));
+            .stopKey(operator.route().newStopKey()));
     }
 
     /**

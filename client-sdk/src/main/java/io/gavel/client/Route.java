@@ -2,11 +2,9 @@ package io.gavel.client;
 
 import io.gavel.client.query.Shards;
 import io.gavel.venue.Listing;
-import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Stream;
 
 /**
  * Where the calls of a client go: to one cluster, or by a router to all shards or to one of them.
@@ -72,12 +70,9 @@ record Route(ClientCore core, Shards<ClientCore> router, int shardId)
     }
 
     /** For a halt or a kill switch that goes to all shards, each of which gets its copy too. Else 0. */
-    long newStopKey(final int sinceVersion)
+    long newStopKey()
     {
-        final boolean isKnown = isSpread() && Stream.concat(Stream.of(core), router.cores().others().stream())
-            .allMatch((each) -> SchemaVersion.numberOf(each.session().behaviourVersion()) >= sinceVersion);
-
-        return isKnown ? ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE) : 0;
+        return isSpread() ? ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE) : 0;
     }
 
     /** What an open order trades; null where this client has not seen it. */

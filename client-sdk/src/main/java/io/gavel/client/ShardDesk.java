@@ -5,6 +5,7 @@ import io.gavel.client.query.Queries;
 import io.gavel.client.query.ShardConnections;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.client.query.Shards;
+import io.gavel.client.transport.Message;
 import io.gavel.schema.AddShardEncoder;
 import io.gavel.schema.MoveAssetEncoder;
 import io.gavel.schema.RemoveShardEncoder;
@@ -13,7 +14,6 @@ import io.gavel.schema.SettleDebtEncoder;
 import io.gavel.schema.ShardStepType;
 import io.gavel.venue.Asset;
 import io.gavel.venue.CopiedCommands;
-import io.gavel.venue.Feature;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
 import org.agrona.sbe.MessageEncoderFlyweight;
@@ -36,7 +36,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
  * The shards of a venue. A trader may read the map and move his own funds, and the rest is for operators. Only a client
- * that was connected with {@link GavelClient.Context#allShards()} has one. It needs behaviour 9.
+ * that was connected with {@link GavelClient.Context#allShards()} has one.
  */
 public final class ShardDesk
 {
@@ -129,7 +129,7 @@ public final class ShardDesk
 
     /**
      * Makes an empty cluster the next shard, or gives a shard other members. A courier then fills a new one. No asset
-     * can move until it has, and before behaviour 19 no reference data can change.
+     * can move until it has.
      *
      * @param venueId    of that cluster, as its {@link GavelClient#epochs()} say.
      * @param slotRanges each has room for 1,048,576 open orders; the venue has 16, and shard 0 keeps those that are
@@ -148,7 +148,7 @@ public final class ShardDesk
 
     /**
      * Has each shard stop trading once it has not heard from every other one for this long: 5 s to 1 h. With zero, as
-     * at first, it trades on. It needs behaviour 18. See also {@link GavelOperator#liftLease()}.
+     * at first, it trades on. See also {@link GavelOperator#liftLease()}.
      */
     public CompletableFuture<AdminReport> setLease(final Duration duration)
     {
@@ -176,10 +176,8 @@ public final class ShardDesk
     /** The same for a corporate action, by the asset's id, which outlasts a rename. It never waits. */
     CompletableFuture<AdminReport> move(final Asset asset, final int shardId)
     {
-        final boolean isVisit = shardId == 0 && cores.behaviourVersion() >= Feature.NOTED_VISITS.behaviour();
-
         return changeMap(message(new MoveAssetEncoder()).assetId(asset.assetId()).shardId(shardId)
-            .visit((short)(isVisit ? 1 : 0)).why(why));
+            .visit(Message.flag(shardId == 0)).why(why));
     }
 
     /** Completes once no shard is being filled, no asset moves, and all have the changes that were made until then. */
@@ -210,7 +208,7 @@ public final class ShardDesk
     {
         final boolean isFilled = cores.placement().map().shards().stream().noneMatch(ShardMap.Shard::isJoining);
 
-        // Only operators may ask for unconfirmed stops and releases, and only from behaviour 15 on.
+        // Only operators may ask for unconfirmed stops and releases.
         return cores.askAll(() -> ShardQueries.copies(0, CopiedCommands.CONTROLS, 1, false))
             .handle((pages, refusal) -> pages == null || pages.stream().allMatch((each) -> each.commands().length == 0))
             .thenCompose((isAgreed) -> cores.askAll(ShardQueries::status).thenApply((all) ->
@@ -265,16 +263,16 @@ public final class ShardDesk
             .collect(Collectors.toMap(AssetTotal::assetId, (each) -> each, AssetTotal::plus, TreeMap::new)).values()));
     }
 
-    /** The debts that restores have left on a shard. Before behaviour 18, it reads all totals of funds there. */
+    /** The debts that restores have left on a shard. */
     public CompletableFuture<List<Debt>> debts(final int shardId)
     {
         return debts(shardId, false);
     }
 
-    /** The same, and from behaviour 13 on those of payments too. */
+    /** The same, and those of payments too. */
     public CompletableFuture<List<Debt>> allDebts(final int shardId)
     {
-        return status(shardId).thenCompose((status) -> debts(shardId, !status.debtVersions().isEmpty()));
+        return debts(shardId, true);
     }
 
     // Shard 0 has the debts of payments in its totals with itself.

@@ -13,7 +13,7 @@ import java.util.List;
  * @param receivedSeqs by shard: up to which of that shard's sendings it has credited all.
  * @param volumeRollNs the log time at which it last added up the volumes for the fee tiers; 0 for never.
  * @param rollsNs      by shard: the same time of that shard's newest volumes that it has whole.
- * @param debtVersions by shard, with itself: the version of that shard's debts that it has. Empty before behaviour 13.
+ * @param debtVersions by shard, with itself: the version of that shard's debts that it has.
  */
 public record ShardStatus(int shardId, long venueId, int epoch, long eventSeq, long copyCursor, boolean isRestored,
     Move move, int strayAssets, List<Long> sentSeqs, List<Long> receivedSeqs, long volumeRollNs, List<Long> rollsNs,

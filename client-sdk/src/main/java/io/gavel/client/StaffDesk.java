@@ -23,7 +23,7 @@ import static io.gavel.client.transport.Message.message;
 
 /**
  * How operators and risk officers log on. A console checks a person's second factor or single sign-on, and then gives
- * him a <i>pass</i>: a temporary password. The calls fail as those of {@link GavelOperator} do, and need behaviour 20.
+ * him a <i>pass</i>: a temporary password. The calls fail as those of {@link GavelOperator} do.
  */
 public final class StaffDesk
 {
@@ -84,7 +84,7 @@ public final class StaffDesk
     /**
      * For a console: notes a PERSON's enrolment. An operator may only set 0, and for somebody else. It ends his passes,
      * unless he had no factor. The report says INVALID_CREDENTIAL where his id is not the expected one.
-     * From behaviour 22 on, somebody who has signed on through the PROVIDER can have one too. And an id with the
+     * Somebody who has signed on through the PROVIDER can have one too. And an id with the
      * expected one's lower 32 bits then keeps his passes: that is how a console notes a used recovery code.
      */
     public CompletableFuture<AdminReport> setFactor(final int participantId, final long expectedId, final long factorId)

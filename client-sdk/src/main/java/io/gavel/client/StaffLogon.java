@@ -16,7 +16,7 @@ import java.util.Arrays;
  * @param iterations of his verifier; 0 while the first operator has the password of the nodes' configuration.
  * @param salt       of his verifier. Only a console gets it.
  * @param keyStart   the first half of his stored key, for {@link #hasPassword}.
- * @param isUnclaimed whether he is of the PROVIDER, and nobody has signed on as him. False before behaviour 22.
+ * @param isUnclaimed whether he is of the PROVIDER, and nobody has signed on as him.
  */
 public record StaffLogon(int participantId, String name, Role role, LogonKind kind, boolean isDisabled,
     boolean needsPass, long factorId, int passes, int iterations, byte[] salt, byte[] keyStart, boolean isUnclaimed)

@@ -4,14 +4,13 @@ import io.gavel.client.CorporateActionDesk.Payment;
 import io.gavel.client.query.InstrumentCache;
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.QueryDesk;
-import io.gavel.engine.id.Restores;
-import io.gavel.engine.rule.Behaviour;
 import io.gavel.mutation.MutationCheck;
 import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigDecimal;
@@ -20,17 +19,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.stream.LongStream;
 
 import static io.gavel.schema.RejectReason.CORPORATE_ACTION_MISSED;
 import static io.gavel.schema.RejectReason.NONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What behaviour 8 brings, as clients of the real state machine see it. */
+/** The log of corporate actions, outside ids and suffixes, as clients of the real state machine see it. */
 class ActionLogTest
 {
     private static final String ISIN = "US0378331005";
@@ -43,9 +39,9 @@ class ActionLogTest
     private long account;
     private long payer;
 
-    private void begin(final int behaviour)
+    @BeforeEach
+    void begin()
     {
-        venue.exchange().onNewLeadershipTerm(1, behaviour, Restores.NONE);
         admin = new SimulatedClient(venue, 0).connected();
         admin.list("AAPL", "0.01", 1);
         operator = admin.client().operator();
@@ -105,7 +101,6 @@ class ActionLogTest
     @Test
     void shouldTellATraderEachActionWithItsTermsAndItsPlaceInTheEvents()
     {
-        begin(Behaviour.EIGHTH);
         final int usd = admin.now(admin.client().assets()).stream().filter((each) -> each.symbol().equals("USD"))
             .findFirst().orElseThrow().assetId();
         final AdminReport split = admin.now(desk.split("AAPL", 3, 2, new Payment(payer, BigDecimal.TEN, null), 0));
@@ -127,7 +122,6 @@ class ActionLogTest
     @Test
     void shouldGiveAllActionsBehindAnyId()
     {
-        begin(Behaviour.EIGHTH);
         assertEquals(List.of(), actions(0));
         LongStream.rangeClosed(1, 600).forEach((id) -> assertEquals(id, dividend()));
         restore();
@@ -143,7 +137,6 @@ class ActionLogTest
     @Test
     void shouldSurviveSpoiledPagesOfTheLog()
     {
-        begin(Behaviour.EIGHTH);
         dividend();
         done(desk.changeSymbol("AAPL", "APPLE", 0));
         final SimulatedClient trader = trader();
@@ -167,7 +160,6 @@ class ActionLogTest
     @Test
     void shouldRejectAnOrderThatHasMissedAnActionOfItsAsset()
     {
-        begin(Behaviour.EIGHTH);
         admin.list("MSFT", "0.01", 1);
         assertEquals(NONE, place(order("AAPL").knownActionId(0)));
         done(desk.split("AAPL", 2, 1, Payment.NONE, 0));
@@ -189,7 +181,6 @@ class ActionLogTest
     @Test
     void shouldRejectAnOrderWhoseSymbolAnotherCompanyHasTaken()
     {
-        begin(Behaviour.EIGHTH);
         done(desk.changeSymbol("AAPL", "APPLE", 0));
         admin.list("AAPL", "0.01", 1);
 
@@ -204,7 +195,6 @@ class ActionLogTest
     @Test
     void shouldKeepAnOutsideIdUniqueAndOverARename()
     {
-        begin(Behaviour.EIGHTH);
         final int assetId = operator.asset("AAPL").assetId();
         done(operator.setOutsideId("AAPL", ISIN));
         done(desk.changeSymbol("AAPL", "APPLE", 0));
@@ -224,7 +214,6 @@ class ActionLogTest
     @Test
     void shouldListAndTradeTheSuffixesOfUsMarkets()
     {
-        begin(Behaviour.EIGHTH);
         for (final String symbol : List.of("ACME$B", "BRK.B", "ACME+", "ACME=", "ACME^#", "ACME-A*", "ACME!", "ACME@",
             "ACME%", "ZXYZ~", "ACMEpB", "ACMErw", "ACME/WS/A", "ACME PRB"))
         {
@@ -235,28 +224,5 @@ class ActionLogTest
         {
             assertThrows(IllegalArgumentException.class, () -> operator.addAsset(wrong, 0), wrong);
         }
-    }
-
-    @Test
-    void shouldSayWhatAnOlderVenueLacksAndNeverCountItsActions()
-    {
-        begin(Behaviour.SEVENTH);
-        dividend();
-        final SimulatedClient trader = trader();
-        for (final CompletableFuture<?> call : List.of(trader.client().corporateActions(0),
-            trader.client().placeOrder(order("AAPL").knownActionId(0)), operator.setOutsideId("AAPL", ISIN),
-            operator.addAsset("ACME$B", 0), desk.changeSymbol("AAPL", "ACME$B", 0)))
-        {
-            final Throwable cause = assertThrows(CompletionException.class, () -> call.getNow(null)).getCause();
-            assertTrue(assertInstanceOf(VersionMismatchException.class, cause).getMessage().contains("behaviour 8"));
-        }
-        assertEquals(Map.of(), trader.now(trader.client().outsideIds()));
-
-        venue.exchange().onNewLeadershipTerm(2, Behaviour.EIGHTH, Restores.NONE);
-        done(operator.activateBehaviour(Behaviour.EIGHTH, Behaviour.EIGHTH));
-        assertEquals(NONE, place(order("AAPL").knownActionId(0)));
-        assertEquals(2, dividend());
-        assertEquals(List.of(2L), actions(0).stream().map(CorporateActionNotice::actionId).toList());
-        assertEquals(CORPORATE_ACTION_MISSED, place(order("AAPL").knownActionId(0)));
     }
 }

@@ -1,7 +1,5 @@
 package io.gavel.client;
 
-import io.gavel.cluster.NodeBuild;
-import io.gavel.engine.id.Restores;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -10,6 +8,7 @@ import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.venue.Listing;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigDecimal;
@@ -19,15 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What behaviour 5 lets an operator change, as clients of the real state machine see it. */
+/** What an operator can change, as clients of the real state machine see it. */
 class ChangedInstrumentsTest
 {
     private static final String SYMBOL = "AAPL";
@@ -39,9 +34,9 @@ class ChangedInstrumentsTest
     private int alice;
     private long account;
 
-    private void begin(final int behaviour)
+    @BeforeEach
+    void begin()
     {
-        venue.exchange().onNewLeadershipTerm(1, behaviour, Restores.NONE);
         admin = new SimulatedClient(venue, 0).connected();
         admin.list(SYMBOL, "0.01", 1);
         operator = admin.client().operator();
@@ -88,7 +83,6 @@ class ChangedInstrumentsTest
     @Test
     void shouldFollowASymbolToItsNewTickAndLot()
     {
-        begin(NodeBuild.newestBehaviour());
         final SimulatedClient trader = trader(0);
         final SimulatedClient away = trader(1);
         place(trader, Side.BUY, "10.01");
@@ -111,7 +105,6 @@ class ChangedInstrumentsTest
     @Test
     void shouldRejectWhatAStaleClientSendsAndThenCatchUp()
     {
-        begin(NodeBuild.newestBehaviour());
         final SimulatedClient placer = deaf(trader(0));
         final SimulatedClient replacer = deaf(trader(1));
         done(operator.instruments().setTickAndLot(SYMBOL, NICKEL, null));
@@ -126,7 +119,6 @@ class ChangedInstrumentsTest
     @Test
     void shouldCorrectATradeInTheTicksThatItHad()
     {
-        begin(NodeBuild.newestBehaviour());
         final SimulatedClient trader = trader(0);
         place(trader, Side.BUY, "10.01");
         place(trader, Side.SELL, "10.01");
@@ -141,7 +133,6 @@ class ChangedInstrumentsTest
     @Test
     void shouldFollowAChangeOfSymbolAlsoFromAfar()
     {
-        begin(NodeBuild.newestBehaviour());
         done(operator.instruments().setTickAndLot(SYMBOL, NICKEL, null));
         final SimulatedClient trader = trader(0);
         final SimulatedClient away = trader(1);
@@ -165,7 +156,6 @@ class ChangedInstrumentsTest
     @Test
     void shouldListADelistedSymbolAgain()
     {
-        begin(NodeBuild.newestBehaviour());
         final Listing first = admin.client().instrument(SYMBOL);
         final SimulatedClient trader = trader(0);
         done(operator.instruments().delist(SYMBOL));
@@ -183,7 +173,6 @@ class ChangedInstrumentsTest
     @Test
     void shouldSetAndStopTheRoll()
     {
-        begin(NodeBuild.newestBehaviour());
         final DayRoll newYork = new DayRoll(LocalTime.of(17, 0), ZoneId.of("America/New_York"));
         assertEquals(Optional.of(DayRoll.DEFAULT), admin.now(admin.client().dayRoll()));
         done(operator.day().setRoll(newYork));
@@ -195,7 +184,6 @@ class ChangedInstrumentsTest
     @Test
     void shouldListFeesOverPages()
     {
-        begin(NodeBuild.newestBehaviour());
         done(operator.ledger().setFeeAccount(account));
         final List<FeeRates> rates = new ArrayList<>();
         for (int i = 0; i < 70; i++)
@@ -207,16 +195,9 @@ class ChangedInstrumentsTest
     }
 
     @Test
-    void shouldGiveAReasonBackIntactAndSayWhereTheVenueIsTooOldForIt()
+    void shouldGiveAReasonBackIntact()
     {
-        begin(4);
         final GavelOperator german = operator.because("Überweisung Müller");
-        final Throwable refusal = assertThrows(CompletionException.class, () -> german.closeDay().join()).getCause();
-        assertInstanceOf(VersionMismatchException.class, refusal);
-        assertTrue(refusal.getMessage().contains("is not ASCII, which needs behaviour 5"), refusal.getMessage());
-
-        venue.exchange().onNewLeadershipTerm(2, 5, Restores.NONE);
-        done(operator.activateBehaviour(5, 5));
         assertEquals("Überweisung Müller", admin.now(german.closeDay()).why());
     }
 }

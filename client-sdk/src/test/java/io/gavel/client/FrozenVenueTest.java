@@ -10,6 +10,7 @@ import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.released.FrozenArchive;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Members;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -194,6 +195,7 @@ class FrozenVenueTest
                 Courier courier = operator.shards().courier((task, failure) -> {}))
                 {
                 Stream.of(operator, alice, bob).forEach((client) -> get(client.shards().connected()));
+                activateLastRelease(operator, alice, bob);
                 get(alice.shards().moveFunds(ALICE_ACCOUNT, "USD", new BigDecimal("9999999"), 1, 0));
                 final BigDecimal before = get(alice.account(ALICE_ACCOUNT)).balance("MOVED").balance();
 
@@ -222,6 +224,7 @@ class FrozenVenueTest
         {
             // An operator's idle client of all shards catches them up.
             get(operator.shards().connected());
+            activateLastRelease(operator);
             await().atMost(Duration.ofSeconds(30)).until(() -> cluster.status(0).contains("\"behind\":false"));
 
             assertTradesOn(frozen.accounts());
@@ -259,6 +262,7 @@ class FrozenVenueTest
             await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertIterableEquals(expectedAccounts, accounts(operator)));
 
+            activateLastRelease(operator, alice);
             // The seller is an order of the snapshot.
             final BigDecimal before = shares(alice, ALICE_ACCOUNT);
             assertEquals(RejectReason.NONE,
@@ -268,6 +272,24 @@ class FrozenVenueTest
         }
         cluster.stopAll();
         assertEquals(List.of(), LogAudit.runOn(List.of(cluster.dataDir(0)), ReadingProgress.NONE).faults());
+    }
+
+    // The clients learn of it by the venue's events.
+    private static void activateLastRelease(final GavelClient operator, final GavelClient... others)
+    {
+        for (int id = operator.isSharded() ? 1 : 0; id >= 0; id--)
+        {
+            final GavelClient shard = operator.shard(id);
+            for (int next = shard.behaviourVersion() + 1; next <= Feature.LAST_RELEASED; next++)
+            {
+                done(shard.operator().activateBehaviour(next, next));
+            }
+            for (final GavelClient other : others)
+            {
+                final GavelClient told = other.shard(id);
+                await().atMost(Duration.ofSeconds(30)).until(() -> !Feature.mustActivate(told.behaviourVersion()));
+            }
+        }
     }
 
     private Path unpackJournal(final String release) throws IOException

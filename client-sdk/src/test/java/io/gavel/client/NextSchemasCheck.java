@@ -30,17 +30,13 @@ class NextSchemasCheck
 {
     private static final int NEXT = NodeBuild.newestBehaviour();
 
-    private final SimulatedVenue venue = new SimulatedVenue();
+    private final SimulatedVenue venue = new SimulatedVenue(0, NEXT - 1);
     private final SimulatedClient operator = new SimulatedClient(venue, 0).connected();
 
     @BeforeEach
-    void activateAllButTheNextRules()
+    void upgradeTheLeader()
     {
         venue.exchange().onNewLeadershipTerm(0, NEXT, Restores.NONE);
-        for (int version = 2; version < NEXT; version++)
-        {
-            activate(version);
-        }
     }
 
     @Test
@@ -92,7 +88,7 @@ class NextSchemasCheck
 
         assertEquals(RejectReason.NONE, placed.rejectReason());
         assertEquals("bracket", placed.clOrdId());
-        final Exchange loaded = new SimulatedVenue().exchange();
+        final Exchange loaded = new SimulatedVenue(0, NEXT - 1).exchange();
         assertEquals(11_000, venue.exchange().venue().orders().takeProfitTicks(0));
         venue.exchange().writeSnapshot((record, offset, length) ->
         {

@@ -10,7 +10,6 @@ import io.gavel.client.journal.SessionJournal;
 import io.gavel.client.session.ClientSettings;
 import io.gavel.client.session.Listeners;
 import io.gavel.client.session.ReportView;
-import io.gavel.engine.id.Restores;
 import io.gavel.schema.PostOnly;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
@@ -56,9 +55,6 @@ class RawOrdersTest implements RawListener
         final SimulatedClient operator = new SimulatedClient(venue, 0).connected();
         operator.list("AAPL", "0.01", 1);
         final GavelOperator calls = operator.client().operator();
-        venue.exchange().onNewLeadershipTerm(1, 3, Restores.NONE);
-        operator.now(calls.activateBehaviour(2, 3));
-        operator.now(calls.activateBehaviour(3, 3));
         alice = (int)operator.now(calls.addParticipant("alice", new char[]{'a'}, Role.TRADER)).resultId();
         account = operator.now(calls.addAccount(alice)).resultId();
         operator.now(calls.deposit(account, "USD", BigDecimal.valueOf(1_000_000)));

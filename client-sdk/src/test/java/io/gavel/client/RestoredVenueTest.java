@@ -45,9 +45,8 @@ class RestoredVenueTest
     @BeforeEach
     void beginVenue()
     {
-        venue = new SimulatedVenue();
         beganNs += 1_000_000_000;
-        venue.exchange().onNewLeadershipTerm(beganNs, NodeBuild.newestBehaviour(), Restores.NONE);
+        venue = new SimulatedVenue(beganNs, NodeBuild.newestBehaviour());
         venue.letPass(beganNs);
         final SimulatedClient operator = new SimulatedClient(venue, 0).connected();
         operator.list(SYMBOL, "0.01", 1);

@@ -1,11 +1,10 @@
 package io.gavel.client;
 
-import io.gavel.cluster.NodeBuild;
-import io.gavel.engine.id.Restores;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigDecimal;
@@ -31,9 +30,9 @@ class ReusedSymbolTest
     private int alice;
     private long account;
 
-    private void begin(final int behaviour)
+    @BeforeEach
+    void begin()
     {
-        venue.exchange().onNewLeadershipTerm(1, behaviour, Restores.NONE);
         admin = new SimulatedClient(venue, 0).connected();
         admin.list("FB", "0.01", 1);
         operator = admin.client().operator();
@@ -49,7 +48,6 @@ class ReusedSymbolTest
     @Test
     void shouldRejectTermsForTheFormerBearerAndTakeThemAgainForTheNewOne()
     {
-        begin(NodeBuild.newestBehaviour());
         reuse();
         final FundingDesk desk = staff.client().funding();
         final FundingTerms terms = new FundingTerms("FB", custodian, ONE, ONE, null, null, Duration.ZERO, null);
@@ -62,7 +60,6 @@ class ReusedSymbolTest
     @Test
     void shouldRejectWhatStaffAndTradersSendForTheFormerBearer()
     {
-        begin(NodeBuild.newestBehaviour());
         reuse();
         final GavelOperator late = staff.client().operator();
         final FundingDesk desk = staff.client().funding();
@@ -90,7 +87,6 @@ class ReusedSymbolTest
     @Test
     void shouldTakeAnOldSymbolThatNothingElseHas()
     {
-        begin(NodeBuild.newestBehaviour());
         done(admin, operator.corporateActions().changeSymbol("FB", "META", NO_KEY));
 
         done(staff, staff.client().operator().deposit(account, "FB", TEN));
@@ -99,7 +95,6 @@ class ReusedSymbolTest
     @Test
     void shouldRejectAnOrderThatWasPlacedWhileTheClientWasAway()
     {
-        begin(NodeBuild.newestBehaviour());
         trader.transport().disconnect();
         trader.run();
         reuse();
@@ -114,7 +109,6 @@ class ReusedSymbolTest
     @Test
     void shouldSayThatARepeatedOrderWasPlacedAlthoughItsSymbolHasGone()
     {
-        begin(NodeBuild.newestBehaviour());
         final NewOrder order = NewOrder.limit("FB", Side.BUY, 1, "10").account(account).clOrdId("once");
         assertEquals(RejectReason.NONE, trader.now(trader.client().placeOrder(order)).rejectReason());
         trader.transport().disconnect();
@@ -126,21 +120,6 @@ class ReusedSymbolTest
         assertRejected(trader.connected(), List.of(other));
         assertEquals(RejectReason.DUPLICATE_CL_ORD_ID, trader.now(repeat).rejectReason());
         assertEquals("other", other.join().clOrdId());
-    }
-
-    @Test
-    void shouldLearnOfAssetsWithoutInstrumentsOnComingBackToAnOlderVenue()
-    {
-        begin(14);
-        done(admin, operator.addAsset("GOLD", 0));
-        admin.now(admin.client().assets());
-        staff.now(staff.client().assets());
-        staff.transport().disconnect();
-        staff.run();
-        done(admin, operator.corporateActions().changeSymbol("GOLD", "XAU", NO_KEY));
-        final long newId = done(admin, operator.addAsset("GOLD", 0));
-
-        assertEquals(newId, staff.connected().core().asset("GOLD").assetId());
     }
 
     private void reuse()

@@ -30,6 +30,16 @@ final class SimulatedVenue implements EngineOutput, VenueSide
     private long nextSessionId = 1;
     private long timeNs;
 
+    SimulatedVenue()
+    {
+        this(0, NodeBuild.newestBehaviour());
+    }
+
+    SimulatedVenue(final long beganNs, final int behaviour)
+    {
+        exchange.onNewLeadershipTerm(beganNs, behaviour, Restores.NONE);
+    }
+
     @Override
     public long openSession(final int participantId)
     {

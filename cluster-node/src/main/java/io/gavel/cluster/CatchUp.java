@@ -5,15 +5,11 @@ import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.RecoveryState;
-import io.gavel.cluster.logon.Strictness;
-import io.gavel.cluster.storage.NodeFormat;
-import io.gavel.cluster.storage.StartCheck;
-import io.gavel.engine.rule.Behaviour;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
  * Finds out when a service has first executed all that the venue had committed. Until then its state may lack the
- * command that made the venue strict, changed a password or disabled a participant. Only the service's thread uses it.
+ * command that changed a password or disabled a participant. Only the service's thread uses it.
  */
 final class CatchUp
 {
@@ -23,20 +19,6 @@ final class CatchUp
     private long executedTermId;
     private boolean isDone;
     private boolean hasJoinedTerm;
-
-    /**
-     * A node starts closed. Only one whose own log has the rules of release 0.1.0 starts open, as nodes of that
-     * release may have to copy its log before any node can catch up.
-     */
-    static Strictness strictnessAtStart(
-        final NodeFormat format, final int behaviourVersion, final StartCheck.Result files)
-    {
-        if (files.logTo() <= 0 && files.snapshotPosition() < 0)
-        {
-            format.markCatchingUp();
-        }
-        return new Strictness(behaviourVersion >= Behaviour.SECOND || format.isCatchingUp(), System::currentTimeMillis);
-    }
 
     /** Notes the term of the snapshot that the service starts from, which Aeron shows only during the start. */
     void onStart(final Cluster cluster)

@@ -21,10 +21,10 @@ import io.gavel.cluster.consensus.ProgressHooks;
 import io.gavel.cluster.consensus.SnapshotListing;
 import io.gavel.cluster.duty.DriverCounters;
 import io.gavel.cluster.duty.MappedClient;
+import io.gavel.cluster.logon.CallerNotes;
 import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.cluster.logon.LockedOut;
 import io.gavel.cluster.logon.OpenSessions;
-import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.cluster.retention.Retention;
 import io.gavel.cluster.storage.FaultException;
@@ -34,11 +34,11 @@ import io.gavel.cluster.storage.StartCheck;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.cluster.upgrade.Readiness;
 import io.gavel.cluster.warmup.WarmUp;
-import io.gavel.engine.rule.Behaviour;
 import io.gavel.monitoring.MonitorServer;
 import io.gavel.process.Startup;
 import io.gavel.process.Threads;
 import io.gavel.venue.DriverDirectory;
+import io.gavel.venue.Feature;
 import org.agrona.CloseHelper;
 
 import java.io.PrintStream;
@@ -142,8 +142,7 @@ public final class GavelNode implements AutoCloseable
     {
         ConsensusModulePatch.install();
         final NodeFormat format = new NodeFormat(context.dataDir().toPath(), build.behaviourVersionMax());
-        final int behaviourVersion = format.check();
-        if (behaviourVersion >= Behaviour.EIGHTH)
+        if (Feature.ACTION_LOG.isIn(format.check()))
         {
             figures.hideOlderHashes();
         }
@@ -169,7 +168,7 @@ public final class GavelNode implements AutoCloseable
         room.restoreNumber(directory.restoreNumber());
         state.checkCapacityBy(room::require);
         final StartCheck.Result files = checkFiles(state, out);
-        final Strictness strictness = CatchUp.strictnessAtStart(format, behaviourVersion, files);
+        final CallerNotes notes = new CallerNotes(System::currentTimeMillis);
         figures.startTimes().end(StartTimes.Phase.FILES);
         final WarmUp warmUp = WarmUp.begin(isWarmUpWorthIt(files) ? context.timeouts().warmUpNs() : 0);
         final long sessionTimeoutMs = TimeUnit.NANOSECONDS.toMillis(context.timeouts().sessionNs());
@@ -177,7 +176,7 @@ public final class GavelNode implements AutoCloseable
         final OpenSessions sessions = new OpenSessions(
             sessionsFitting(out), context.sizes().sessionsPerParticipantMax(), sessionTimeoutMs);
         final VenueAuthenticator authenticator = new VenueAuthenticator(
-            credentials, figures.failedLogons(), sessions, strictness, sessionTimeoutMs);
+            credentials, figures.failedLogons(), sessions, notes, sessionTimeoutMs);
         final NodeContexts contexts = new NodeContexts(
             context, directory.makePrivate(), driverDirectory.path(), build, errors, terminated::countDown);
         contexts.setUpModuleBy((module) -> addRules(module, host));
@@ -185,16 +184,16 @@ public final class GavelNode implements AutoCloseable
         contexts.throttleBy(figures.budgets());
         powerCuts.begin();
         retention = openRetention(format);
-        driver = recovery.launch(() -> contexts.launch(authenticator, credentials, strictness, figures.hops(),
+        driver = recovery.launch(() -> contexts.launch(authenticator, credentials, notes, figures.hops(),
             room::takeNotice, retention, figures::behaviourVersion));
         driverDirectory.closeToOthers();
         DriverCounters.keepMapped(driver.mediaDriver().context(), driver.archive().context());
         powerCuts.onLaunched();
         watchMachine(contexts.logClock(), state);
-        status = new NodeStatus(context, directory, build, driver, figures, sessions, strictness, errors);
+        status = new NodeStatus(context, directory, build, driver, figures, sessions, notes, errors);
         status.retention(retention);
         status.machine(machine);
-        upgrade = new NodeUpgrade(context, build.behaviourVersionMax(), figures, strictness, credentials, errors);
+        upgrade = new NodeUpgrade(context, build.behaviourVersionMax(), figures, notes, credentials, errors);
         status.upgrade(upgrade);
         status.network(host, contexts::stalledHosts);
         status.logInDoubt(powerCuts::isInDoubt);
@@ -203,12 +202,12 @@ public final class GavelNode implements AutoCloseable
             status::isElected, figures::eventRecordedPosition, figures::servedLogPosition, status::onSnapshotsDropped));
         figures.hops().start(contexts.clock()::timeNs, DriverCounters.of(driver.mediaDriver().context(),
             driver.consensusModule().context().commitPositionCounter())::get, status::logRecording);
-        statusServer = new NodeMonitor(context, status, figures, sessions, strictness, errors, host).serve();
+        statusServer = new NodeMonitor(context, status, figures, sessions, notes, errors, host).serve();
         awaitWarmUp(warmUp, out);
         snapshots = new SnapshotTaker(SnapshotListing.of(driver.consensusModule().context()), figures.snapshotTimes(),
             errors, room.capacityMaxBytes(), context.sizes().durability());
         final NodeService service = services.apply(new ServiceParts(
-            state, emptyStates, sessions, figures, errors, contexts.eventPeers(), format, strictness, room,
+            state, emptyStates, sessions, figures, errors, contexts.eventPeers(), format, room,
             snapshots, powerCuts, files.logTo()));
         serviceClient = contexts.connectService();
         container = ClusteredServiceContainer.launch(

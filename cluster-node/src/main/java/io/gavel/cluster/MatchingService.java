@@ -10,7 +10,6 @@ import io.aeron.logbuffer.Header;
 import io.gavel.cluster.events.EventPeers;
 import io.gavel.cluster.events.EventPublisher;
 import io.gavel.cluster.logon.OpenSessions;
-import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.cluster.metrics.CommandTimes;
 import io.gavel.cluster.metrics.SlowCommands;
@@ -45,7 +44,6 @@ final class MatchingService implements NodeService
     private final long logEndAtStart;
     // With room for a leader that was elected while this node warmed up, or whose clock is behind.
     private final long bornNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() - 5_000);
-    private final Strictness strictness;
     private final NodeRoom room;
     private final SnapshotTaker snapshots;
     private final PowerCutRecovery powerCuts;
@@ -76,7 +74,6 @@ final class MatchingService implements NodeService
         peers = parts.peers();
         format = parts.format();
         logEndAtStart = parts.logEnd();
-        strictness = parts.strictness();
         room = parts.room();
         snapshots = parts.snapshots();
         powerCuts = parts.powerCuts();
@@ -323,11 +320,6 @@ final class MatchingService implements NodeService
         final int version = exchange.venue().behaviour().version();
         format.mark(version);
         figures.behaviourVersion(version);
-        // A state that is replayed may be older than the command that made the venue strict.
-        if (exchange.venue().behaviour().isStrict() || catchUp.isDone())
-        {
-            strictness.set(exchange.venue().behaviour().isStrict());
-        }
     }
 
     private void checkCatchUp()
@@ -341,9 +333,7 @@ final class MatchingService implements NodeService
             }
             if (null != events && catchUp.poll(cluster))
             {
-                noteBehaviour();
                 output.onCaughtUp();
-                format.markCaughtUp();
             }
         }
         catch (final RuntimeException e)

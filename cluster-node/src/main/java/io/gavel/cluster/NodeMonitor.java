@@ -4,8 +4,8 @@ import io.aeron.AeronCounters;
 import io.aeron.cluster.service.Cluster;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
+import io.gavel.cluster.logon.CallerNotes;
 import io.gavel.cluster.logon.OpenSessions;
-import io.gavel.cluster.logon.Strictness;
 import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.MonitorServer;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 
 /** A node's status, health and metrics over HTTP. Reads only, and never waits for the service. */
 record NodeMonitor(
-    NodeContext context, NodeStatus status, NodeStats figures, OpenSessions sessions, Strictness strictness,
+    NodeContext context, NodeStatus status, NodeStats figures, OpenSessions sessions, CallerNotes notes,
     NodeErrors errors, NodeHost host)
     implements Monitored
 {
@@ -164,7 +164,7 @@ record NodeMonitor(
         meters.counter("gavel_logons_failed_total", "Wrong names or passwords.", figures.failedLogons()::count);
         meters.counter("gavel_logons_without_place_total", "Logons refused for lack of a place.", sessions::refused);
         meters.counter("gavel_frames_refused_total", "Frames that were forged, replayed or malformed.",
-            strictness::refusedFrames);
+            notes::refusedFrames);
         meters.counter("gavel_egress_dropped_total", "Messages that a client did not take in time.",
             figures::egressDroppedCount);
     }

@@ -6,7 +6,7 @@ import io.gavel.cluster.throttle.DiskRoom;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.capacity.NodeNotice;
-import io.gavel.engine.rule.Behaviour;
+import io.gavel.venue.Feature;
 import org.agrona.DirectBuffer;
 
 import java.lang.management.ManagementFactory;
@@ -86,7 +86,7 @@ final class NodeRoom
     /** On the service's thread. */
     void look(final Venue venue)
     {
-        if (venue.behaviour().version() < Behaviour.FIFTH)
+        if (Feature.mustActivate(venue.behaviour().version()))
         {
             return;
         }

@@ -14,7 +14,7 @@ import io.gavel.cluster.metrics.ShardFigures;
 import io.gavel.cluster.metrics.TableUse;
 import io.gavel.cluster.throttle.Budgets;
 import io.gavel.cluster.warmup.WarmUp;
-import io.gavel.engine.rule.Behaviour;
+import io.gavel.venue.Feature;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -111,7 +111,7 @@ final class NodeStats
 
     void behaviourVersion(final int version)
     {
-        if (version >= Behaviour.EIGHTH && behaviourVersion.get() < Behaviour.EIGHTH)
+        if (Feature.ACTION_LOG.isIn(version) && !Feature.ACTION_LOG.isIn(behaviourVersion.get()))
         {
             hideOlderHashes();
         }
@@ -249,7 +249,7 @@ final class NodeStats
 
     synchronized void stateHash(final StateHash hash)
     {
-        stateHash = hidesOlderHashes && behaviourVersion.get() < Behaviour.EIGHTH ? null : hash;
+        stateHash = hidesOlderHashes && !Feature.ACTION_LOG.isIn(behaviourVersion.get()) ? null : hash;
     }
 
     void egressDropped()

@@ -14,9 +14,9 @@ import io.gavel.cluster.config.Membership;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeHeap;
 import io.gavel.cluster.config.Seat;
+import io.gavel.cluster.logon.CallerNotes;
 import io.gavel.cluster.logon.FailedLogons;
 import io.gavel.cluster.logon.OpenSessions;
-import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.metrics.CommandTimes;
 import io.gavel.cluster.metrics.TableUse;
 import io.gavel.cluster.retention.Retention;
@@ -45,7 +45,7 @@ final class NodeStatus implements AutoCloseable
     private final NodeBuild build;
     private final NodeStats figures;
     private final OpenSessions sessions;
-    private final Strictness strictness;
+    private final CallerNotes notes;
     private final NodeErrors errors;
     private final CountersReader counters;
     private final long archiveId;
@@ -69,7 +69,7 @@ final class NodeStatus implements AutoCloseable
         final ClusteredMediaDriver driver,
         final NodeStats figures,
         final OpenSessions sessions,
-        final Strictness strictness,
+        final CallerNotes notes,
         final NodeErrors errors)
     {
         this.context = context;
@@ -77,7 +77,7 @@ final class NodeStatus implements AutoCloseable
         this.build = build;
         this.figures = figures;
         this.sessions = sessions;
-        this.strictness = strictness;
+        this.notes = notes;
         this.errors = errors;
         final MediaDriver.Context driverContext = driver.mediaDriver().context();
         counters = new CountersReader(driverContext.countersMetaDataBuffer(), driverContext.countersValuesBuffer());
@@ -211,9 +211,9 @@ final class NodeStatus implements AutoCloseable
         json.put("withdrawalWaitSeconds", figures.funding().waitSeconds(figures.logClock().timeNs()));
         return json
             .put("logon", logon())
-            .put("strict", strictness.isStrict())
-            .put("oldCallers", strictness.oldCallers())
-            .put("refusedFollowers", strictness.refusedFollowers())
+            // Without it, the status command of release 0.5.0 warns.
+            .put("strict", true)
+            .put("refusedFollowers", notes.refusedFollowers())
             .put("errors", errors.count())
             .put("pid", ProcessHandle.current().pid())
             .put("uptimeMs", figures.startTimes().uptimeMs())
@@ -266,7 +266,7 @@ final class NodeStatus implements AutoCloseable
         final JsonObject names = new JsonObject();
         failedLogons.most(NAMES_MAX).forEach((count) -> names.put(count.name(), count.failures()));
         return new JsonObject().put("failedLogons", failedLogons.count()).put("failedLogonsByName", names)
-            .put("framesRefused", strictness.refusedFrames()).put("logonsWithoutPlace", sessions.refused())
+            .put("framesRefused", notes.refusedFrames()).put("logonsWithoutPlace", sessions.refused())
             .put("sessionsEnded", figures.sessionsEndedCount()).put("egressDropped", figures.egressDroppedCount());
     }
 

@@ -5,8 +5,8 @@ import io.aeron.exceptions.AeronException;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeHeap;
 import io.gavel.cluster.config.Seat;
+import io.gavel.cluster.logon.CallerNotes;
 import io.gavel.cluster.logon.CredentialDirectory;
-import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.upgrade.Activation;
 import io.gavel.cluster.upgrade.Readiness;
 import io.gavel.cluster.upgrade.UpgradeWatch;
@@ -28,19 +28,19 @@ final class NodeUpgrade
     private final NodeContext context;
     private final int behaviourMax;
     private final NodeStats figures;
-    private final Strictness strictness;
+    private final CallerNotes notes;
     private final CredentialDirectory credentials;
     private final NodeErrors errors;
     private final UpgradeWatch watch;
     private volatile String waitsFor = "";
 
     NodeUpgrade(final NodeContext context, final int behaviourMax, final NodeStats figures,
-        final Strictness strictness, final CredentialDirectory credentials, final NodeErrors errors)
+        final CallerNotes notes, final CredentialDirectory credentials, final NodeErrors errors)
     {
         this.context = context;
         this.behaviourMax = behaviourMax;
         this.figures = figures;
-        this.strictness = strictness;
+        this.notes = notes;
         this.credentials = credentials;
         this.errors = errors;
         watch = new UpgradeWatch(behaviourMax, Duration.ofNanos(context.timeouts().activationWaitNs()),
@@ -67,18 +67,18 @@ final class NodeUpgrade
 
     private String obstacle()
     {
-        final List<String> older = strictness.olderServers();
+        final List<String> older = notes.olderServers();
         if (!older.isEmpty())
         {
             return "has served " + older.getFirst() + " in the last minute";
         }
         final long wantedBytes = figures.capacity().neededBytes() / Capacity.TIGHT_PERCENT * 100;
         final long heldBytes = NodeHeap.withMargin(NodeHeap.capacityMaxBytes(Runtime.getRuntime().maxMemory()));
-        if (figures.behaviourVersion() < Feature.CAPACITY.behaviour() && wantedBytes > heldBytes)
+        if (!Feature.CAPACITY.isIn(figures.behaviourVersion()) && wantedBytes > heldBytes)
         {
             return "needs GAVEL_JAVA_OPTS=" + NodeHeap.flagFor(wantedBytes) + ", or the venue would refuse orders";
         }
-        if (figures.behaviourVersion() < Feature.OWNED_PAYMENTS.behaviour() && figures.funding().isUnreconciled())
+        if (!Feature.OWNED_PAYMENTS.isIn(figures.behaviourVersion()) && figures.funding().isUnreconciled())
         {
             return "has payments that are not reconciled since a restore";
         }

@@ -2,7 +2,6 @@ package io.gavel.cluster;
 
 import io.gavel.cluster.events.EventPeers;
 import io.gavel.cluster.logon.OpenSessions;
-import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.storage.NodeFormat;
 import java.util.function.Supplier;
 
@@ -21,7 +20,6 @@ record ServiceParts(
     NodeErrors errors,
     EventPeers peers,
     NodeFormat format,
-    Strictness strictness,
     NodeRoom room,
     SnapshotTaker snapshots,
     PowerCutRecovery powerCuts,

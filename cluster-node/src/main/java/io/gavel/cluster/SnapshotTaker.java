@@ -7,9 +7,9 @@ import io.gavel.cluster.config.Durability;
 import io.gavel.cluster.consensus.SnapshotListing;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.Venue;
-import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.engine.snapshot.PublicHashes;
+import io.gavel.venue.Feature;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -67,7 +67,7 @@ final class SnapshotTaker implements AutoCloseable
         }
         exchange.writeSnapshot(stream.to(publication));
         onWritten(logPosition, publication.position(), ", and stopped trading for it: " +
-            (isCounted(venue) ? "its heap has no room for a copy of the state" : "the venue's behaviour is below 5"));
+            (isCounted(venue) ? "its heap has no room for a copy of the state" : "its upgrade is not activated"));
     }
 
     private void awaitWritten()
@@ -190,10 +190,10 @@ final class SnapshotTaker implements AutoCloseable
         return isCounted(venue) && venue.capacity().usedBytes() + venue.capacity().copyBytesMax(venue) <= roomBytes;
     }
 
-    // Before behaviour 5 nothing counts all that the state takes.
+    // Not every old release counts all that the state takes.
     private static boolean isCounted(final Venue venue)
     {
-        return venue.behaviour().version() >= Behaviour.FIFTH;
+        return !Feature.mustActivate(venue.behaviour().version());
     }
 
     /** Gives up a snapshot that is being written. Must come before the close of the node's archive. */

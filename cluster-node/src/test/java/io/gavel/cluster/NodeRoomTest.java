@@ -5,7 +5,7 @@ import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.id.Restores;
-import io.gavel.engine.rule.Behaviour;
+import io.gavel.venue.Feature;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +21,7 @@ class NodeRoomTest
 {
     private static final long MIB = 1 << 20;
 
-    private final Exchange exchange = new Exchange(EngineOutput.NONE, Behaviour.FIFTH);
+    private final Exchange exchange = new Exchange(EngineOutput.NONE, Feature.LAST_RELEASED);
     private final Capacity capacity = exchange.venue().capacity();
     private final List<String> warnings = new ArrayList<>();
     private long freeBytes = 1_000 * MIB;
@@ -41,14 +41,14 @@ class NodeRoomTest
     @Test
     void shouldSayNothingUnderOlderRules()
     {
-        exchange.onNewLeadershipTerm(1, Behaviour.FIFTH - 1, Restores.NONE);
+        exchange.onNewLeadershipTerm(1, Feature.LAST_RELEASED - 1, Restores.NONE);
         assertFalse(logsNotice());
     }
 
     @Test
     void shouldTellTheCapacityOnceAndEachChangeOfTheDisk()
     {
-        exchange.onNewLeadershipTerm(1, Behaviour.FIFTH, Restores.NONE);
+        exchange.onNewLeadershipTerm(1, Feature.LAST_RELEASED, Restores.NONE);
         assertTrue(logsNotice());
         assertEquals(237 * MIB, capacity.bytes());
         assertFalse(logsNotice());

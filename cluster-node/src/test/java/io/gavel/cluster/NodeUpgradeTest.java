@@ -65,12 +65,11 @@ class NodeUpgradeTest
 
     @ParameterizedTest
     @ValueSource(ints = {1, 22})
-    void shouldActivateTheNewestRulesAndBecomeStrictByItself(final int behaviour)
+    void shouldActivateTheNewestRulesByItself(final int behaviour)
     {
         try (Upgraded venue = new Upgraded(behaviour, "0s"))
         {
             venue.awaitStatus("\"behaviourVersion\":" + Behaviour.NEWEST + ",");
-            venue.awaitStatus("\"strict\":true");
             assertEquals(0, venue.cluster.statusLong(0, "errors"));
         }
     }

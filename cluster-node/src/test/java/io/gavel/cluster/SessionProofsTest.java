@@ -1,16 +1,19 @@
 package io.gavel.cluster;
 
 import io.aeron.Publication;
+import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.codecs.SessionCloseRequestEncoder;
+import io.aeron.cluster.codecs.SessionKeepAliveEncoder;
+import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.aeron.security.AuthenticationException;
-import io.gavel.engine.rule.Behaviour;
 import io.gavel.proof.IngressPublisher;
 import io.gavel.proof.PasswordLogon;
 import io.gavel.proof.SessionKeys;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ResumeEncoder;
-import io.gavel.schema.SelfQueryEncoder;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -23,6 +26,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -33,14 +37,12 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A frame acts only for the client that logged on, and only once. Each test has a venue of its own on the loopback. */
 @Tag("slow")
 @Timeout(120)
 class SessionProofsTest
 {
-    private static final SessionKeys NO_KEYS = new SessionKeys(null, null);
     private static final long HOUR_NS = 3_600_000_000_000L;
 
     private final Stranger stranger = new Stranger();
@@ -59,7 +61,7 @@ class SessionProofsTest
         venue = TestCluster.launch();
         try (VenueClient operator = operator())
         {
-            assertForgeriesChangeNothing(operator, NO_KEYS);
+            assertForgeriesChangeNothing(operator);
 
             final int gone = venue.leader();
             venue.stop(gone);
@@ -69,7 +71,7 @@ class SessionProofsTest
                 return gone != operator.cluster().leaderMemberId();
             });
 
-            assertForgeriesChangeNothing(operator, NO_KEYS);
+            assertForgeriesChangeNothing(operator);
         }
     }
 
@@ -83,7 +85,7 @@ class SessionProofsTest
             final PasswordLogon logon = new PasswordLogon("mallory", "secret".toCharArray());
             final AeronCluster own = stranger.logOn(venue.members(), logon, "");
 
-            assertRefused(operator, own.ingressPublication(), forgeries(operator.cluster(), NO_KEYS));
+            assertRefused(operator, own.ingressPublication(), plainFrames(operator.cluster()));
             assertRefused(operator, own.ingressPublication(), forgeries(operator.cluster(), logon.keys()));
         }
     }
@@ -124,36 +126,20 @@ class SessionProofsTest
     }
 
     @Test
-    void shouldServeAnOldClientOfAnUpgradedVenueUntilItIsStrict()
+    void shouldRefuseCallersWithoutProofAlthoughTheLogAllowsThem()
     {
-        venue = TestCluster.launch(new NodeBuild("00000001", 0, Behaviour.FIRST));
-        for (int node = 0; node < 3; node++)
-        {
-            venue.stop(node);
-        }
-        venue.startAll();
-        venue.awaitLeader();
+        venue = TestCluster.launch(1);
         try (VenueClient operator = operator())
         {
-            final AeronCluster old =
-                stranger.logOn(venue.members(), Stranger.oldLogon("operator", OPERATOR_PASSWORD, ""), "");
-            final UnsafeBuffer query = new UnsafeBuffer(new byte[64]);
-            final int length = SchemaVersion.FIRST.rewrite(query, 0,
-                new SelfQueryEncoder().wrapAndApplyHeader(query, 0, new MessageHeaderEncoder()).limit());
-            final long commands = status("commands");
-            await().until(() -> old.offer(query, 0, length) > 0);
-            await().untilAsserted(() -> assertEquals(commands + 1, status("commands")));
-            assertTrue(venue.status(venue.leader()).contains("\"strict\":false,\"oldCallers\":[\"operator\"]"));
-            assertForgeriesChangeNothing(operator, NO_KEYS);
-            assertRefused(operator, ingress(), forgeries(old, NO_KEYS));
+            // As the command line of release 0.5.0 does.
+            assertEquals(RejectReason.NONE, operator.setStrict(false));
 
-            assertEquals(RejectReason.NONE, operator.activateBehaviour(Behaviour.SECOND, Behaviour.SECOND));
-            assertEquals(RejectReason.NONE, operator.setStrict(true));
-
-            await().until(() -> venue.status(venue.leader()).contains("\"strict\":true"));
-            assertRefused(operator, old.ingressPublication(), forgeries(old, NO_KEYS));
+            assertForgeriesChangeNothing(operator);
             assertThrows(AuthenticationException.class,
                 () -> stranger.logOn(venue.members(), Stranger.oldLogon("operator", OPERATOR_PASSWORD, ""), ""));
+            assertEquals(ArchiveException.AUTHENTICATION_REJECTED, assertThrows(ArchiveException.class, () -> stranger
+                .callArchive(venue.members().nodes().getFirst(), ArchiveCredentials.NONE, Duration.ofSeconds(30)))
+                .errorCode());
         }
     }
 
@@ -172,10 +158,10 @@ class SessionProofsTest
         }
     }
 
-    private void assertForgeriesChangeNothing(final VenueClient victim, final SessionKeys keys)
+    private void assertForgeriesChangeNothing(final VenueClient victim)
     {
         victim.hashState();
-        assertRefused(victim, ingress(), forgeries(victim.cluster(), keys));
+        assertRefused(victim, ingress(), plainFrames(victim.cluster()));
     }
 
     private void assertRefused(final VenueClient operator, final Publication ingress, final List<DirectBuffer> frames)
@@ -208,6 +194,26 @@ class SessionProofsTest
         publisher.close();
         assertEquals(3, frames.size());
         return frames;
+    }
+
+    /** A message, a keep-alive and a close as Aeron's own client sends them, without a proof. */
+    private static List<DirectBuffer> plainFrames(final AeronCluster session)
+    {
+        final long termId = session.leadershipTermId();
+        final long id = session.clusterSessionId();
+        final UnsafeBuffer message = new UnsafeBuffer(new byte[96]);
+        final UnsafeBuffer keepAlive = new UnsafeBuffer(new byte[24]);
+        final UnsafeBuffer close = new UnsafeBuffer(new byte[24]);
+        final var header = new io.aeron.cluster.codecs.MessageHeaderEncoder();
+        new SessionMessageHeaderEncoder().wrapAndApplyHeader(message, 0, header)
+            .leadershipTermId(termId).clusterSessionId(id);
+        new ResumeEncoder().wrapAndApplyHeader(message, AeronCluster.SESSION_HEADER_LENGTH, new MessageHeaderEncoder())
+            .connectionId(9);
+        new SessionKeepAliveEncoder().wrapAndApplyHeader(keepAlive, 0, header)
+            .leadershipTermId(termId).clusterSessionId(id);
+        new SessionCloseRequestEncoder().wrapAndApplyHeader(close, 0, header)
+            .leadershipTermId(termId).clusterSessionId(id);
+        return List.of(message, keepAlive, close);
     }
 
     private static void send(final Publication ingress, final List<DirectBuffer> frames)

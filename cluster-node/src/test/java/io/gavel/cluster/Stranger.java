@@ -58,7 +58,7 @@ final class Stranger implements AutoCloseable
             .egressListener((session, time, buffer, offset, length, header) -> {}).credentialsSupplier(logon));
     }
 
-    /** The logon of release 113992e2, with some text behind its answer. */
+    /** The logon of a client that sends no envelopes, with some text behind its answer. */
     static CredentialsSupplier oldLogon(final String name, final String password, final String suffix)
     {
         final String clientFirst = ScramSha256.clientFirst(name, UUID.randomUUID().toString());

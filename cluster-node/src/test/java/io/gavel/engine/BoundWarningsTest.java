@@ -64,7 +64,6 @@ class BoundWarningsTest
     void shouldListTheBoundsOfTheBehaviourInForce()
     {
         assertTrue(boundAt(0, "participants").contains("used:1,max:65536,"));
-        assertTrue(boundAt(0, "api_keys").contains("max:65536,"));
         assertTrue(boundAt(0, "epochs").contains("used:0,max:254,"));
 
         small.exchange.onNewLeadershipTerm(1, MANY, Restores.NONE);

@@ -93,7 +93,6 @@ import io.gavel.ops.trading.ProposalCommand;
 import io.gavel.ops.trading.StaffCommand;
 import io.gavel.ops.trading.WhyCommand;
 import io.gavel.ops.upgrade.ActivateCommand;
-import io.gavel.ops.upgrade.StrictCommand;
 import io.gavel.ops.venue.CertificateCommand;
 import io.gavel.ops.venue.DownCommand;
 import io.gavel.ops.venue.InitCommand;
@@ -164,7 +163,6 @@ import java.util.function.Function;
         LogCommand.class,
         BackupCommand.class,
         ActivateCommand.class,
-        StrictCommand.class,
         CapacityCommand.class,
         PlanCommand.class,
         UpgradeCommand.class,

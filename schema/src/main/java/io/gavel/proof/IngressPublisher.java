@@ -3,9 +3,6 @@ package io.gavel.proof;
 import io.aeron.cluster.codecs.AdminRequestEncoder;
 import io.aeron.cluster.codecs.AdminRequestType;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
-import io.aeron.cluster.codecs.SessionCloseRequestEncoder;
-import io.aeron.cluster.codecs.SessionKeepAliveEncoder;
-import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.gavel.venue.ScramSha256;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -16,7 +13,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
  * Encodes all frames that an open session sends to the leader. Messages are gathered in an {@link Envelope} until
- * {@link #flush()}. A leader of release 113992e2 gets Aeron's plain frames instead. For one thread; it never blocks.
+ * {@link #flush()}. For one thread; it never blocks.
  */
 public final class IngressPublisher
 {
@@ -34,17 +31,12 @@ public final class IngressPublisher
     private final long sessionId;
     private final byte[] clientKey;
     private long leadershipTermId;
-    private State state;
+    private boolean isProving;
     private Envelope envelope;
     private long counter;
     private int length = Envelope.HEADER_LENGTH;
     private long dueNs;
     private long proofDeadlineNs;
-
-    private enum State
-    {
-        SEALED, PLAIN, PROVING
-    }
 
     /** The way to the leader's ingress. */
     @FunctionalInterface
@@ -63,23 +55,15 @@ public final class IngressPublisher
         this.sessionId = sessionId;
         this.leadershipTermId = leadershipTermId;
         clientKey = keys.clientKey();
-        state = null == keys.sessionKey() ? State.PLAIN : State.SEALED;
-        envelope = null == keys.sessionKey() ? null : new Envelope(keys.sessionKey());
+        envelope = new Envelope(keys.sessionKey());
         dueNs = nowNs + KEEP_ALIVE_INTERVAL_NS;
     }
 
     /** Takes a message, which leaves with the next flush at the latest. False where it has to be offered again. */
     public boolean offer(final DirectBuffer message, final int offset, final int messageLength)
     {
-        if (State.PLAIN == state)
-        {
-            frame.putLong(Envelope.COUNTER_OFFSET, 0);
-            frame.putBytes(Envelope.HEADER_LENGTH, message, offset, messageLength);
-            begin(SessionMessageHeaderEncoder.TEMPLATE_ID, SessionMessageHeaderEncoder.BLOCK_LENGTH);
-            return ingress.offer(frame, 0, Envelope.HEADER_LENGTH + messageLength);
-        }
         final int added = Integer.BYTES + messageLength;
-        if (State.PROVING == state || length + added + Envelope.MAC_LENGTH > ENVELOPE_BYTES_MAX && !flush())
+        if (isProving || length + added + Envelope.MAC_LENGTH > ENVELOPE_BYTES_MAX && !flush())
         {
             return false;
         }
@@ -102,7 +86,7 @@ public final class IngressPublisher
         {
             return;
         }
-        if (State.PROVING == state)
+        if (isProving)
         {
             dueNs = prove() ? nowNs + PROOF_INTERVAL_NS : nowNs;
         }
@@ -118,7 +102,7 @@ public final class IngressPublisher
         if (newLeadershipTermId != leadershipTermId)
         {
             leadershipTermId = newLeadershipTermId;
-            state = State.PROVING;
+            isProving = true;
             length = Envelope.HEADER_LENGTH;
             dueNs = nowNs;
             proofDeadlineNs = nowNs + PROOF_TIMEOUT_NS;
@@ -129,13 +113,12 @@ public final class IngressPublisher
      * The leader has answered the proof.
      *
      * @param correlationId of its AdminResponse.
-     * @param isUnderstood  false for UNAUTHORISED_ACCESS, the answer of a leader that knows no envelopes.
      */
-    public void onProofAnswered(final long correlationId, final boolean isUnderstood)
+    public void onProofAnswered(final long correlationId)
     {
-        if (State.PROVING == state && leadershipTermId == correlationId && null != clientKey)
+        if (isProving && leadershipTermId == correlationId && null != clientKey)
         {
-            state = isUnderstood ? State.SEALED : State.PLAIN;
+            isProving = false;
             envelope = new Envelope(
                 ScramSha256.sessionKey(clientKey, SessionKeys.authMessage(sessionId, leadershipTermId)));
         }
@@ -144,7 +127,7 @@ public final class IngressPublisher
     /** Whether it waits for a new leader's answer. */
     public boolean isProving()
     {
-        return State.PROVING == state;
+        return isProving;
     }
 
     /** Whether a new leader has not taken the proof in time, as after a change of the password. Log on anew then. */
@@ -156,22 +139,14 @@ public final class IngressPublisher
     /** Sends what waits, and closes the session. If that is not taken, the session ends by its timeout. */
     public void close()
     {
-        if (State.SEALED == state && flush())
+        if (!isProving && flush())
         {
             seal(Envelope.CLOSE);
-        }
-        else if (State.PLAIN == state)
-        {
-            offerPlain(SessionCloseRequestEncoder.TEMPLATE_ID, SessionCloseRequestEncoder.BLOCK_LENGTH);
         }
     }
 
     private boolean keepAlive()
     {
-        if (State.PLAIN == state)
-        {
-            return offerPlain(SessionKeepAliveEncoder.TEMPLATE_ID, SessionKeepAliveEncoder.BLOCK_LENGTH);
-        }
         return flush() && seal(Envelope.MESSAGES);
     }
 
@@ -196,12 +171,6 @@ public final class IngressPublisher
         final boolean isTaken = ingress.offer(frame, 0, envelope.seal(frame.byteArray(), length));
         length = isTaken ? Envelope.HEADER_LENGTH : length;
         return isTaken;
-    }
-
-    private boolean offerPlain(final int templateId, final int blockLength)
-    {
-        begin(templateId, blockLength);
-        return ingress.offer(frame, 0, MessageHeaderEncoder.ENCODED_LENGTH + blockLength);
     }
 
     private void begin(final int templateId, final int blockLength)

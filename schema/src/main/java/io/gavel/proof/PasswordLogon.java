@@ -47,10 +47,8 @@ public final class PasswordLogon implements CredentialsSupplier
         final char[] password = passwords.get(Math.floorMod(challenges++, passwords.size()));
         final String serverFirst = new String(encodedChallenge, StandardCharsets.UTF_8);
         final byte[] clientKey = ScramSha256.clientKey(password, clientFirst, serverFirst);
-        final boolean isOpened = ScramSha256.attribute(serverFirst, 'r').endsWith(SessionKeys.LEADER_MARK);
         keys = new SessionKeys(
-            isOpened ? ScramSha256.sessionKey(clientKey, ScramSha256.authMessage(clientFirst, serverFirst)) : null,
-            clientKey);
+            ScramSha256.sessionKey(clientKey, ScramSha256.authMessage(clientFirst, serverFirst)), clientKey);
         return ScramSha256.clientFinal(clientKey, clientFirst, serverFirst).getBytes(StandardCharsets.UTF_8);
     }
 

@@ -106,7 +106,7 @@ public final class ProvedSession implements EgressListener, AutoCloseable
         final long sessionId, final long correlationId, final AdminRequestType type, final AdminResponseCode code,
         final String message, final DirectBuffer payload, final int payloadOffset, final int payloadLength)
     {
-        publisher.onProofAnswered(correlationId, AdminResponseCode.UNAUTHORISED_ACCESS != code);
+        publisher.onProofAnswered(correlationId);
     }
 
     @Override

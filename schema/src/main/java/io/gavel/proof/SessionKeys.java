@@ -1,10 +1,9 @@
 package io.gavel.proof;
 
 /**
- * What a client has after a logon. The constants are what it and the leader add to SCRAM's messages. Nodes and clients
- * of release 113992e2 pass over them.
+ * What a client has after a logon. The constants are what it and the leader add to SCRAM's messages.
  *
- * @param sessionKey for the leader that took the logon; null where that leader knows no envelopes.
+ * @param sessionKey for the leader that took the logon.
  * @param clientKey  proves the client to later leaders; null where the logon was relayed.
  */
 public record SessionKeys(byte[] sessionKey, byte[] clientKey)
@@ -12,7 +11,7 @@ public record SessionKeys(byte[] sessionKey, byte[] clientKey)
     /** Ends the first message of a client that sends envelopes. Its proof covers this. */
     public static final String CLIENT_MARK = ",e=1";
 
-    /** Ends the nonce of a leader that opens envelopes. */
+    /** Ends the leader's nonce. Clients of release 0.5.0 send envelopes only if they see it. */
     public static final String LEADER_MARK = "~e";
 
     /** Follows the answer in a relayed logon, with a key of the relay's choice in base 64. Such a session only asks. */

@@ -27,7 +27,7 @@ public final class ArchiveCredentials implements CredentialsSupplier
     /** The environment variable that holds the follower key. */
     public static final String FOLLOWER_KEY_VARIABLE = "GAVEL_FOLLOWER_KEY";
 
-    /** No credentials, which only a venue that is not strict accepts. */
+    /** No credentials. An archive refuses them, and {@link #refusal} then says what to give. */
     public static final ArchiveCredentials NONE = new ArchiveCredentials(
         "a caller without credentials: set " + FOLLOWER_KEY_VARIABLE + " as './gavel credential follower --config " +
         "FILE' prints it, or give a command an operator's password", () -> "", (challenge) -> "");

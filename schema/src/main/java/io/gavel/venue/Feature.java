@@ -200,6 +200,9 @@ public enum Feature
     /** A repeated identity check does not undo a later decision. */
     REMEMBERED_CHECKS(12);
 
+    /** The newest behaviour of the last release. Outside the engine, code takes its features for granted. */
+    public static final int LAST_RELEASED = 22;
+
     private final int behaviour;
 
     Feature(final int behaviour)
@@ -211,5 +214,17 @@ public enum Feature
     public int behaviour()
     {
         return behaviour;
+    }
+
+    /** Whether a venue that follows a behaviour has it. This is how code outside the engine asks. */
+    public boolean isIn(final int behaviourVersion)
+    {
+        return behaviourVersion >= behaviour;
+    }
+
+    /** Whether a venue is older than the last release, so that its upgrade has to end before it is of full use. */
+    public static boolean mustActivate(final int behaviourVersion)
+    {
+        return behaviourVersion < LAST_RELEASED;
     }
 }

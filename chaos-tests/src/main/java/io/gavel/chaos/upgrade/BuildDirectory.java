@@ -1,6 +1,7 @@
 package io.gavel.chaos.upgrade;
 
 import io.gavel.format.Directories;
+import io.gavel.venue.Feature;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +49,13 @@ public final class BuildDirectory
         }
         try (ZipFile node = open(jars, "cluster-node"))
         {
-            return new Build("the build in " + directory, jars, behaviourMax(node));
+            final int behaviour = behaviourMax(node);
+            if (Feature.mustActivate(behaviour))
+            {
+                throw new IOException("it is older than the last release, so it cannot run beside this build: " +
+                    "stop such a venue for its upgrade");
+            }
+            return new Build("the build in " + directory, jars, behaviour);
         }
     }
 

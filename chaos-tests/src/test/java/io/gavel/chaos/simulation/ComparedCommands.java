@@ -300,7 +300,6 @@ final class ComparedCommands
     {
         final int behaviour = venue.first().behaviour().version();
         calls.put(AdminCommand.ACTIVATE_BEHAVIOUR, () -> admin.activateBehaviour(behaviour, behaviour));
-        calls.put(AdminCommand.SET_STRICT, () -> admin.setStrict(dice.oneIn(2)));
         calls.put(AdminCommand.SET_CAPACITY, () -> admin.setCapacity((1L + dice.below(2)) << 28));
         // Each shard has its own hash and its own snapshots.
         calls.put(AdminCommand.HASH_STATE, () -> staff.hashState().thenApply(Report::rejectReason));

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import static io.gavel.chaos.simulation.SimulationFailure.require;
@@ -28,6 +27,7 @@ class ComparisonTest
         "NodeNotice", "only a node sends it, about its own disk and heap",
         "SetTwoPersonControl", "each shard has its own proposals: see the sandbox's TwoPersonControlTest",
         "DropProposal", "the same",
+        "SetStrict", "only old logs have it",
         "OpenVenue", "it needs a restore, which is of one shard alone: see ClosedRestoreTest",
         "EndRestoreReview", "the same",
         "ThrottledCommands", "the leader puts it in the place of other commands: see FloodTest",
@@ -87,13 +87,6 @@ class ComparisonTest
         }
         assertTrue(parted <= seeds / 4, parted + " stories have ended early");
         assertTrue(refused >= 10, "orders must meet the limits, but only " + refused + " did");
-    }
-
-    @Test
-    void shouldNoticeTheFaultsOfBehaviour14()
-    {
-        assertTrue(LongStream.rangeClosed(1, 10).anyMatch((seed) ->
-            difference(new Comparison(seed, 14, Trace.off()), ComparedStep.story(seed)).contains("one engine: ")));
     }
 
     private static Set<String> missing(final Stream<String> all, final Set<String> seen)

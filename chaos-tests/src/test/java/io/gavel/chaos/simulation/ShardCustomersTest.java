@@ -9,7 +9,6 @@ import io.gavel.client.query.Futures;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.account.RequestKeys;
-import io.gavel.engine.rule.Limits;
 import io.gavel.engine.shard.state.CopyLog;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.ExecType;
@@ -18,7 +17,6 @@ import io.gavel.schema.KeyRights;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
-import io.gavel.venue.Feature;
 import io.gavel.venue.FundsCodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,36 +31,24 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Many customers, on shards that begin with the behaviour before theirs. */
+/** Many customers, on shards. */
 class ShardCustomersTest extends TwoShards
 {
-    private static final int NEW = Feature.MANY_CUSTOMERS.behaviour();
     private static final int BATCH = 500;
 
     private int names;
     private int lastId;
     private int lastAccountId;
 
-    @Override
-    int behaviour()
-    {
-        return scene.shards.size() < 2 ? NEW - 1 : NEW;
-    }
-
     @Test
     @Tag("long")
     void shouldCopyFillMoveAndReconcileBeyond65536Customers()
     {
-        activate(0);
         faults.killCourier(0);
         assertEquals(RejectReason.NONE, signUp(66_000));
         first.restart();
 
         faults.startCourier(0);
-        scene.until(() -> Limits.PARTICIPANTS_MAX == second.venue().participants().count(), () -> "the old bound");
-        scene.pass(VirtualTime.SECOND);
-        assertEquals(Limits.PARTICIPANTS_MAX, second.venue().participants().count());
-        activate(1);
         settle();
         load.done(add(newCluster()));
         settle();
@@ -87,7 +73,6 @@ class ShardCustomersTest extends TwoShards
     @Test
     void shouldLeaveStaffRoomWhenSignUpsHaveFilledTheBacklog()
     {
-        activate(1, 0);
         first.append((exchange, nowNs) -> exchange.venue().capacity().bytes(128 << 20));
         second.cutOff((id) -> true, 3_600 * VirtualTime.SECOND);
         scene.pass(5 * VirtualTime.SECOND);
@@ -108,7 +93,6 @@ class ShardCustomersTest extends TwoShards
     @Test
     void shouldEndAMoveWhileCustomersKeepSigningUp()
     {
-        activate(1, 0);
         first.append((exchange, nowNs) -> IntStream.rangeClosed(1, 2_000)
             .forEach((key) -> exchange.venue().requestKeys(RequestKeys.OF_OPERATORS).add(key, key, key)));
 
@@ -125,7 +109,6 @@ class ShardCustomersTest extends TwoShards
     @Test
     void shouldFindStopsAndDebtsWithoutReadingOtherCustomers()
     {
-        activate(1, 0);
         faults.killCourier(0);
         assertEquals(RejectReason.NONE, signUp(9_000));
         first.append((exchange, nowNs) -> IntStream.range(1, lastAccountId).forEach((id) ->
@@ -151,16 +134,6 @@ class ShardCustomersTest extends TwoShards
             (id) -> exchange.venue().shards().onResume(exchange.venue().participants().get(id).connection(0), false)));
 
         assertEquals(List.of(1, 2), await(shards().tradersOfFirstShard(9)));
-    }
-
-    private void activate(final int... shardIds)
-    {
-        for (final int id : shardIds)
-        {
-            scene.shards.get(id).upgrade();
-            scene.pass(VirtualTime.SECOND);
-            load.done(load.operator.api().shard(id).operator().activateBehaviour(NEW, NEW));
-        }
     }
 
     /** Gives the reason of the last sign-up. */

@@ -8,12 +8,10 @@ import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
 import io.gavel.client.ShardDesk;
-import io.gavel.engine.capacity.Table;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
-import io.gavel.venue.Feature;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,14 +30,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /** A debt on one shard binds its trader on all. The venue begins with the rules from before that. */
 class ShardDebtsTest extends TwoShards
 {
-    private static final int SHARED = Feature.SHARED_DEBTS.behaviour();
-
-    @Override
-    int behaviour()
-    {
-        return SHARED - 1;
-    }
-
     @BeforeEach
     void emptyTheTradersCash()
     {
@@ -55,7 +45,6 @@ class ShardDebtsTest extends TwoShards
     @Test
     void shouldHoldEveryWayOutOfAFurtherShardWithoutACourier()
     {
-        activate();
         faults.killCourier(0);
         reverseSpentDeposit(1);
 
@@ -70,7 +59,6 @@ class ShardDebtsTest extends TwoShards
     @Test
     void shouldRefuseANewPayoutByHandWhileShardZeroIsOutOfReach()
     {
-        activate();
         faults.killCourier(0);
         load.done(load.operator.api().transfer(2, 3, "BBB", ONE, 7));
         reverseSpentDeposit(1);
@@ -85,17 +73,8 @@ class ShardDebtsTest extends TwoShards
     }
 
     @Test
-    void shouldPayOutWithoutShardZeroUnderTheEarlierRules()
-    {
-        first.goDown(60 * VirtualTime.SECOND);
-
-        assertEquals(NONE, withdraw(2, "BBB"));
-    }
-
-    @Test
     void shouldHoldEverybodyUntilARestoredShardsDebtorsAreKnown()
     {
-        activate();
         loseWhatWasWithdrawn();
         scene.pass(5 * VirtualTime.SECOND);
         faults.killCourier(0);
@@ -110,7 +89,6 @@ class ShardDebtsTest extends TwoShards
     @Test
     void shouldTellARestoredShardOfTheDebtsThatItHasForgotten()
     {
-        activate();
         final var backup = first.backup();
         loseWhatWasWithdrawn();
         await(shards().reconcile());
@@ -127,7 +105,6 @@ class ShardDebtsTest extends TwoShards
     @Test
     void shouldPayWithASaleOfAnotherAccountOnAnotherShard()
     {
-        activate();
         reverseSpentDeposit(1);
         load.done(load.admin().deposit(3, "USD", new BigDecimal(100)));
         await(trader().placeOrder(NewOrder.limit("BBB", Side.SELL, 1, "25").account(2)));
@@ -140,24 +117,8 @@ class ShardDebtsTest extends TwoShards
     }
 
     @Test
-    void shouldShareAndCountTheDebtsFromBeforeTheUpgrade()
+    void shouldPayOwedSharesFromTheirNewHomeAndSplitTheRest()
     {
-        loseWhatWasWithdrawn();
-        await(shards().reconcile());
-        load.done(load.admin().deposit(2, "USD", ONE));
-        assertEquals(NONE, withdraw(2, "AAA"));
-        final long bytes = bytesOfBalances();
-
-        activate();
-        assertEquals(INSUFFICIENT_BALANCE, withdraw(2, "AAA"));
-        assertEquals(9, balance(1, "USD").debt().intValueExact());
-        assertEquals(Table.FUNDS_BYTES + Table.DEBT_BYTES, bytesOfBalances() - bytes);
-    }
-
-    @Test
-    void shouldPayOwedSharesFromTheirNewHomeAndSplitThemOnlyThen()
-    {
-        activate();
         final var backup = second.backup();
         load.done(load.admin().deposit(1, "BBB", TEN));
         load.done(shards().move("BBB", 0));
@@ -165,7 +126,6 @@ class ShardDebtsTest extends TwoShards
         List.of(1, 2).forEach((id) -> load.done(load.admin().withdraw(id, "BBB", balance(id, "BBB").balance())));
         restore(second, backup);
         await(shards().reconcile());
-        assertEquals(RejectReason.ACTION_UNDER_WAY, split());
 
         load.done(load.admin().deposit(2, "BBB", TEN.add(ONE)));
         scene.pass(2 * VirtualTime.SECOND);
@@ -177,7 +137,6 @@ class ShardDebtsTest extends TwoShards
     @Test
     void shouldCarryManyPagesByTwoCouriersAndToANewShard()
     {
-        activate();
         faults.startCourier(1);
         final List<Integer> accountIds = new ArrayList<>();
         for (int i = 0; i < 150; i++)
@@ -188,7 +147,7 @@ class ShardDebtsTest extends TwoShards
         }
         accountIds.stream().filter((id) -> 0 == id % 3).forEach((id) ->
             load.done(load.admin().deposit(id, "USD", TEN)));
-        scene.shards.add(new SimulatedShard(scene, "the new shard", SHARED));
+        scene.shards.add(new SimulatedShard(scene, "the new shard"));
         load.done(add(scene.shards.get(2)));
         settle();
         scene.pass(2 * VirtualTime.SECOND);
@@ -200,20 +159,6 @@ class ShardDebtsTest extends TwoShards
                 accountIds.stream().filter(shard.venue().accounts().debtors()::hasOwnerOf).toList(),
                 () -> shard + ", " + faults.problems());
         }
-    }
-
-    private void activate()
-    {
-        activate(1);
-        activate(0);
-    }
-
-    private void activate(final int shardId)
-    {
-        scene.shards.get(shardId).upgrade();
-        scene.pass(VirtualTime.SECOND);
-        load.done(load.operator.api().shard(shardId).operator().activateBehaviour(SHARED, SHARED));
-        scene.pass(2 * VirtualTime.SECOND);
     }
 
     private void reverseSpentDeposit(final int accountId)
@@ -232,13 +177,6 @@ class ShardDebtsTest extends TwoShards
         await(load.trader(3).placeOrder(NewOrder.limit("BBB", Side.BUY, 1, "10").account(3)));
         load.done(load.admin().withdraw(1, "USD", TEN));
         restore(second, backup);
-    }
-
-    private long bytesOfBalances()
-    {
-        first.venue().capacity().measure(first.venue());
-
-        return first.venue().capacity().liveBytes(Table.BALANCES);
     }
 
     private RejectReason split()

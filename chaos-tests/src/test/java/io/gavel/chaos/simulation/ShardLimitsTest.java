@@ -41,15 +41,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Shards allow no more than one engine, and do no request twice. {@code -Dlimits.behaviour=15} shows the faults. */
+/** Shards allow no more than one engine, and do no request twice. */
 class ShardLimitsTest extends TwoShards
 {
-    @Override
-    int behaviour()
-    {
-        return Integer.getInteger("limits.behaviour", super.behaviour());
-    }
-
     @BeforeEach
     void fund()
     {

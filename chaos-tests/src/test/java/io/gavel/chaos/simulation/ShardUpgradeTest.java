@@ -19,10 +19,10 @@ import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A venue of two shards gets each behaviour since release 0.3.0, shard by shard, while it trades. */
+/** A venue of two shards gets each behaviour since the last release, shard by shard, while it trades. */
 class ShardUpgradeTest extends TwoShards
 {
-    private static final int RELEASED = 11;
+    private static final int RELEASED = Feature.LAST_RELEASED;
     private static final List<String> SYMBOLS = List.of("AAA", "BBB");
     private static final int BUYER = 1;
     private static final int SELLER = 3;
@@ -76,7 +76,7 @@ class ShardUpgradeTest extends TwoShards
     @CsvSource({"AAA, 1", "BBB, 0"})
     void shouldActivateDuringAMoveAndEndIt(final String symbol, final int targetId)
     {
-        final int version = Feature.MOVED_REQUESTS.behaviour();
+        final int version = NodeBuild.newestBehaviour();
         scene.shards.forEach(SimulatedShard::upgrade);
         scene.pass(VirtualTime.SECOND);
         List.of(1, 0).forEach((id) -> IntStream.range(RELEASED + 1, version).forEach((each) -> activate(id, each)));

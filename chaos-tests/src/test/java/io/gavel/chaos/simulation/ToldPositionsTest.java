@@ -14,7 +14,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.math.BigDecimal;
@@ -32,12 +31,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class ToldPositionsTest extends TwoShards
 {
     private boolean claimsToHaveAsked;
-
-    @Override
-    int behaviour()
-    {
-        return 15;
-    }
 
     @Override
     byte[] onTheWay(final byte[] message)
@@ -58,22 +51,6 @@ class ToldPositionsTest extends TwoShards
     void compareNodes()
     {
         scene.shards.forEach(SimulatedShard::compare);
-    }
-
-    private void activate()
-    {
-        activate(16);
-    }
-
-    private void activate(final int version)
-    {
-        scene.shards.forEach(SimulatedShard::upgrade);
-        scene.pass(VirtualTime.SECOND);
-        for (int next = 16; next <= version; next++)
-        {
-            load.done(load.operator.api().shard(1).operator().activateBehaviour(next, next));
-            load.done(load.operator.api().shard(0).operator().activateBehaviour(next, next));
-        }
     }
 
     private void limitEuros()
@@ -113,7 +90,6 @@ class ToldPositionsTest extends TwoShards
     @ValueSource(booleans = {true, false})
     void shouldAllowABuyThatPassesAGainOnlyWhatItGetsByComingFirst(final boolean passes)
     {
-        activate(17);
         limitEuros();
         load.done(load.admin().deposit(3, "EUR", BigDecimal.valueOf(100)));
         load.done(load.admin().deposit(1, "BBB", BigDecimal.TEN));
@@ -132,11 +108,10 @@ class ToldPositionsTest extends TwoShards
 
     // He is at both limits, and sells each asset for the other. In no order does one engine let him buy both back.
     @ParameterizedTest
-    @CsvSource({"16, false", "17, false", "17, true"})
-    void shouldNotLetTwoBuysEachPassTheOtherShardsGain(final int version, final boolean claims)
+    @ValueSource(booleans = {true, false})
+    void shouldNotLetTwoBuysEachPassTheOtherShardsGain(final boolean claims)
     {
         claimsToHaveAsked = claims;
-        activate(version);
         limitEuros();
         load.done(shards().move("CCC", 1));
         load.done(load.admin().addInstrument("CCC", "CCC", "USD", BigDecimal.ONE, BigDecimal.ONE, Collar.NONE));
@@ -154,8 +129,8 @@ class ToldPositionsTest extends TwoShards
         assertEquals(List.of(NONE, NONE), List.of(placeTen(1, SELL, "CCC/EUR"), placeTen(1, SELL, "EUR/CCC")));
         scene.shards.forEach(SimulatedShard::restart);
 
-        final RejectReason expected = 16 == version ? NONE : SHARD_NOT_READY;
-        assertEquals(List.of(expected, expected), List.of(placeTen(1, BUY, "CCC"), placeTen(1, BUY, "EUR")));
+        assertEquals(List.of(SHARD_NOT_READY, SHARD_NOT_READY),
+            List.of(placeTen(1, BUY, "CCC"), placeTen(1, BUY, "EUR")));
         faults.startCourier(0);
         scene.pass(VirtualTime.SECOND);
         assertEquals(POSITION_LIMIT, placeTen(1, BUY, "CCC"));
@@ -165,7 +140,6 @@ class ToldPositionsTest extends TwoShards
     @Test
     void shouldCountWhatIsEarnedAndSpentOnAnotherShard()
     {
-        activate();
         limitEuros();
         trade(SELL, "10");
         assertEquals(POSITION_LIMIT, buy(1));
@@ -178,20 +152,8 @@ class ToldPositionsTest extends TwoShards
     }
 
     @Test
-    void shouldCountWhatWasEarnedBeforeTheActivation()
-    {
-        limitEuros();
-        trade(SELL, "10");
-        assertEquals(NONE, buy(1));
-        activate();
-
-        assertEquals(POSITION_LIMIT, buy(1));
-    }
-
-    @Test
     void shouldCountWhatWasEarnedBeforeTheListing()
     {
-        activate();
         trade(SELL, "10");
         limitEuros();
 
@@ -201,7 +163,6 @@ class ToldPositionsTest extends TwoShards
     @Test
     void shouldCountWhatAMoveLeavesBehind()
     {
-        activate();
         limitEuros();
         load.done(load.admin().deposit(1, "EUR", BigDecimal.TEN));
         load.done(shards().move("EUR", 1));
@@ -213,7 +174,6 @@ class ToldPositionsTest extends TwoShards
     @Test
     void shouldForgetWhatARestoreHasLost()
     {
-        activate();
         limitEuros();
         final var backup = second.backup();
         trade(SELL, "10");
@@ -222,22 +182,5 @@ class ToldPositionsTest extends TwoShards
         await(shards().reconcile());
 
         assertEquals(NONE, buy(10));
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void shouldRefuseWhileNothingIsHeardOfAShard(final boolean claims)
-    {
-        claimsToHaveAsked = claims;
-        activate();
-        limitEuros();
-        faults.killCourier(0);
-        scene.pass(6 * VirtualTime.SECOND);
-        first.restart();
-        assertEquals(SHARD_NOT_READY, buy(1));
-        faults.startCourier(0);
-        scene.pass(VirtualTime.SECOND);
-
-        assertEquals(NONE, buy(1));
     }
 }

@@ -24,8 +24,7 @@ import static io.gavel.schema.PaymentStatus.REVERSED;
 import static io.gavel.schema.PaymentStatus.TAKEN;
 
 /**
- * The list of a bank or of staff, and how the venue is told of it. One bank's program was written for behaviour 11,
- * and gives no optional field.
+ * The list of a bank or of staff, and how the venue is told of it. One bank's program gives no optional field.
  */
 final class WorldList
 {
@@ -63,7 +62,7 @@ final class WorldList
     {
         final FundingDesk desk = venue.operator().funding();
 
-        return !venue.hasOwnedPayments ? desk : isOfStaff() ? desk.forStaff() : desk.forCustodian(payerId);
+        return isOfStaff() ? desk.forStaff() : desk.forCustodian(payerId);
     }
 
     boolean has(final Payment withdrawal)

@@ -8,7 +8,6 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.LedgerDesk;
 import io.gavel.client.Payment;
 import io.gavel.schema.AccountStatus;
-import io.gavel.venue.Feature;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -213,10 +212,6 @@ final class WorldStaff
     /** Asks the banks when some of the payments were made that the venue can't place. */
     void place(final WorldAsset asset)
     {
-        if (venue.operator().behaviourVersion() < Feature.PLACED_PAYMENTS.behaviour())
-        {
-            return;
-        }
         for (final Payment payment : venue.await(list.ownDesk().unplaced(asset.symbol(), 0)).payments())
         {
             final WorldPayment row = world.row(payment);

@@ -1,8 +1,5 @@
 package io.gavel.chaos.simulation;
 
-import io.gavel.cluster.NodeBuild;
-import io.gavel.engine.rule.Behaviour;
-import io.gavel.venue.Feature;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +20,6 @@ import static io.gavel.chaos.simulation.WorldFlow.Ingredient.ACTIONS;
 import static io.gavel.chaos.simulation.WorldFlow.Ingredient.RENAMES;
 import static io.gavel.chaos.simulation.WorldFlow.Ingredient.RESTORES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Seeds of {@link WorldFlow}. {@code -Dworld.seed=N} begins with that seed, and prints all that happens in it. */
 class WorldTest
@@ -31,7 +27,6 @@ class WorldTest
     private static final Long TRACED_SEED = Long.getLong("world.seed");
     private static final int LONG_SEEDS = Integer.getInteger("world.seeds", 2_000);
     private static final int FAILURES_MAX = 10;
-    private static final int OLD_RULES_SEEDS_MAX = 60;
     private static final Set<WorldFlow.Ingredient> EVERYTHING = EnumSet.allOf(WorldFlow.Ingredient.class);
 
     // In how many seeds each has happened.
@@ -66,61 +61,17 @@ class WorldTest
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "after a restore, RESTORES PAYMENTS_BY_HAND,   is paid twice",
-        "after a restore, RESTORES OBJECTIONS,         although staff has declined it",
-        "ids come twice,  RESTORES SIGN_UPS,           names two things",
-        "debts,           REVERSALS,                   is paid to a debtor",
-        "symbols,         RENAMES,                     has more than he owns",
-        "whose payment,   CUSTODIANS,                  although another payer has taken it" })
-    void shouldFailOnTheRulesOfBehaviour11(final String kind, final String names, final String fault)
-    {
-        final Set<WorldFlow.Ingredient> ingredients =
-            EnumSet.copyOf(Stream.of(names.split(" ")).map(WorldFlow.Ingredient::valueOf).toList());
-
-        final long seed = LongStream.rangeClosed(1, OLD_RULES_SEEDS_MAX)
-            .filter((each) -> failure(each, 1, Behaviour.ELEVENTH, ingredients).contains(fault)).findFirst()
-            .orElseThrow(() -> new AssertionError("no seed shows a fault of the kind '" + kind + "'"));
-
-        assertEquals("", failure(seed, 1, NodeBuild.newestBehaviour(), ingredients));
-    }
-
-    @Test
-    void shouldPayADebtorAheadOfTheCourierOnlyUnderTheEarlierRules()
-    {
-        final int behaviour = Feature.ANNOUNCED_DEBTS.behaviour();
-        final var ingredients = List.of(WorldFlow.Ingredient.LATE_COURIERS);
-
-        final long seed = LongStream.rangeClosed(1, OLD_RULES_SEEDS_MAX)
-            .filter((each) -> failure(each, 2, behaviour - 1, ingredients).contains("is handed to a debtor"))
-            .findFirst().orElseThrow();
-
-        assertEquals("", failure(seed, 2, behaviour, ingredients));
-    }
-
-    @Test
-    void shouldHoldOnTheRulesOfBehaviour11WithOnlyEverydaySteps()
-    {
-        for (int seed = 1; seed <= 3; seed++)
-        {
-            assertEquals("", failure(seed, 1, Behaviour.ELEVENTH, Set.of()));
-        }
-    }
-
-    @ParameterizedTest
     @CsvSource({"1206", "1220", "1838"})
     void shouldKeepAFormerCustodiansLostDepositOutOfTheSymbolsNewAsset(final long seed)
     {
-        assertEquals("", failure(seed, 2, NodeBuild.newestBehaviour(), ingredients(seed)));
+        assertEquals("", failure(seed, 2, ingredients(seed)));
     }
 
     @ParameterizedTest
     @CsvSource({"129", "360", "1398"})
     void shouldGiveNoLostActionsIdToAnotherAlthoughAShardBringsItsPredecessorBack(final long seed)
     {
-        assertTrue(failure(seed, 2, Feature.TIMED_ACTION_IDS.behaviour() - 1, ingredients(seed))
-            .contains("names two things"));
-        assertEquals("", failure(seed, 2, NodeBuild.newestBehaviour(), ingredients(seed)));
+        assertEquals("", failure(seed, 2, ingredients(seed)));
     }
 
     private void assertSeedsHold(final int shardCount, final int seeds)
@@ -128,7 +79,7 @@ class WorldTest
         final long first = null == TRACED_SEED ? 1 : TRACED_SEED;
 
         assertEquals(List.of(), LongStream.range(first, first + seeds).parallel()
-            .mapToObj((seed) -> failure(seed, shardCount, NodeBuild.newestBehaviour(), ingredients(seed)))
+            .mapToObj((seed) -> failure(seed, shardCount, ingredients(seed)))
             .filter((each) -> !each.isEmpty()).limit(FAILURES_MAX).toList());
     }
 
@@ -149,7 +100,7 @@ class WorldTest
 
     // Empty where the seed holds.
     private String failure(
-        final long seed, final int shardCount, final int behaviour, final Collection<WorldFlow.Ingredient> ingredients)
+        final long seed, final int shardCount, final Collection<WorldFlow.Ingredient> ingredients)
     {
         final Trace trace = Objects.equals(TRACED_SEED, seed) ? Trace.on(System.out) : Trace.off();
         final ShardScene scene = new ShardScene(seed, trace, UnaryOperator.identity());
@@ -157,7 +108,7 @@ class WorldTest
         final String where = "seed " + seed + " on " + shardCount + " shard(s): ";
         try
         {
-            new WorldFlow(new World(new WorldVenue(scene, shardCount, behaviour), sights), ingredients).run();
+            new WorldFlow(new World(new WorldVenue(scene, shardCount), sights), ingredients).run();
         }
         catch (final SimulationFailure e)
         {

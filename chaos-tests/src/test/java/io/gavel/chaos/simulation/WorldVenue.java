@@ -8,7 +8,6 @@ import io.gavel.client.GavelOperator;
 import io.gavel.client.Payment;
 import io.gavel.client.PaymentPage;
 import io.gavel.client.Report;
-import io.gavel.engine.rule.Behaviour;
 import io.gavel.schema.KeyKind;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.PaymentKind;
@@ -33,7 +32,6 @@ final class WorldVenue
 
     final ShardScene scene;
     /** Whether the venue knows staff's list, assets' versions and write-offs. */
-    final boolean hasOwnedPayments;
 
     private final ShardLoad load;
     private final ShardFaults couriers;
@@ -48,12 +46,11 @@ final class WorldVenue
     {
     }
 
-    WorldVenue(final ShardScene scene, final int shardCount, final int behaviour)
+    WorldVenue(final ShardScene scene, final int shardCount)
     {
         this.scene = scene;
-        hasOwnedPayments = behaviour > Behaviour.ELEVENTH;
         oldestBackups = new int[shardCount];
-        scene.shards.add(new SimulatedShard(scene, "shard 0", behaviour));
+        scene.shards.add(new SimulatedShard(scene, "shard 0"));
         load = new ShardLoad(scene, scene.shards.get(0), 0);
         couriers = new ShardFaults(scene, load);
         final List<Role> roles = List.of(Role.GATEWAY, Role.ONBOARDING, Role.CUSTODIAN, Role.CUSTODIAN, Role.TRADER);
@@ -68,7 +65,7 @@ final class WorldVenue
         if (isSharded())
         {
             couriers.startCourier(0);
-            scene.shards.add(new SimulatedShard(scene, "shard 1", behaviour));
+            scene.shards.add(new SimulatedShard(scene, "shard 1"));
             done(admin().shards().add(scene.shards.get(1).venueId(), "127.0.0.1:20100", 2));
             settle();
         }

@@ -28,11 +28,11 @@ class BuildDirectoryTest
     @Test
     void shouldReadADistributionWithoutItsDrills() throws IOException
     {
-        final List<Path> jars = build("lib", "lib", "7");
+        final List<Path> jars = build("lib", "lib", "23");
         jar("lib/drills/chaos-tests", "any", "");
         final Build build = BuildDirectory.read(directory);
         assertEquals(jars.stream().sorted().toList(), build.classPath());
-        assertEquals(7, build.behaviourMax());
+        assertEquals(23, build.behaviourMax());
     }
 
     @Test
@@ -41,7 +41,14 @@ class BuildDirectoryTest
         Files.createFile(directory.resolve("pom.xml"));
         Files.createFile(directory.resolve("gavel"));
         assertRefused(directory, "this checkout is not built");
-        assertEquals(build("ops/target", "ops/target/lib", "1"), BuildDirectory.read(directory).classPath());
+        assertEquals(build("ops/target", "ops/target/lib", "22"), BuildDirectory.read(directory).classPath());
+    }
+
+    @Test
+    void shouldRefuseAReleaseBeforeTheLast() throws IOException
+    {
+        build("lib", "lib", "21");
+        assertRefused(directory, "stop such a venue for its upgrade");
     }
 
     @Test
@@ -55,7 +62,7 @@ class BuildDirectoryTest
     @Test
     void shouldNameAJarThatIsDoubleDamagedOrMissing() throws IOException
     {
-        final Path ops = build("lib", "lib", "1").get(0);
+        final Path ops = build("lib", "lib", "22").get(0);
         final Path second = Files.copy(ops, ops.resolveSibling("ops-2.0.jar"));
         assertRefused(directory, "expected one jar of ops, found 2");
         Files.delete(second);
@@ -76,7 +83,7 @@ class BuildDirectoryTest
     @Test
     void shouldNameTheUpgradeCommandForTheReleaseWithoutAssets() throws IOException
     {
-        build("lib", "lib", "1");
+        build("lib", "lib", "22");
         jar("lib/schema", "io/gavel/schema/NewOrderSingleDecoder.class", "");
         assertRefused(directory, "./gavel upgrade --from OLD --to NEW");
     }

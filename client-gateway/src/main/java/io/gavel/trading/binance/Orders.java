@@ -194,10 +194,6 @@ final class Orders
     /** Whether an earlier try did both halves. The holder is the order that has the new client id, or null. */
     private boolean isReplacedBy(final OrderRecord old, final OrderRecord holder)
     {
-        if (null != holder && holder.orderId() == old.orderId() && !lookups.knowsConditions())
-        {
-            throw Refusal.error(-2010, "Duplicate order sent.");
-        }
         return null != holder && holder.orderId() != old.orderId() && !holder.isWithdrawn() &&
             OrdStatus.CANCELED == old.last().ordStatus() && old.last().timeNs() <= holder.placedNs();
     }

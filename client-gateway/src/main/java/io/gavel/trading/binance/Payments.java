@@ -77,7 +77,8 @@ final class Payments
         final Withdrawal gross = new Withdrawal(clientId, 0, coin, amount, address, tag);
 
         return funding.assets(key.participantId())
-            .thenCompose(assets -> funding.withdrawIncludingFee(key, gross, feeOf(gross, assets), request.deadline))
+            .thenAccept(assets -> checkAboveFee(gross, assets))
+            .thenCompose(_ -> funding.withdrawIncludingFee(key, gross, request.deadline))
             .exceptionallyCompose(failure -> key.mayWithdraw() && mayHideFirstTry(Errors.of(failure)) ?
                 firstTry(key.participantId(), gross, failure) : failedFuture(failure))
             .handle((payment, failure) ->
@@ -91,7 +92,7 @@ final class Payments
             });
     }
 
-    private static BigDecimal feeOf(final Withdrawal gross, final List<FundedAsset> assets)
+    private static void checkAboveFee(final Withdrawal gross, final List<FundedAsset> assets)
     {
         final BigDecimal fee = assets.stream().filter(each -> each.asset().symbol().equals(gross.asset()))
             .map(FundedAsset::terms).findAny()
@@ -100,8 +101,6 @@ final class Payments
         {
             throw Refusal.error(-4028, "The amount includes the fee, and must be above " + fee.toPlainString() + ".");
         }
-
-        return fee;
     }
 
     // After a change of the fee or the symbol, a retry becomes another command than the first try, or none at all.

@@ -30,7 +30,6 @@ import java.util.stream.Stream;
 
 import static io.gavel.trading.binance.Wire.object;
 import static io.gavel.trading.binance.Wire.with;
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /** Binance's questions about balances, fee rates and assets. */
 final class Wallet
@@ -60,14 +59,13 @@ final class Wallet
     CompletableFuture<?> account(final Key key, final Parameters request)
     {
         final boolean omitsZeros = request.flag("omitZeroBalances", false);
-        final CompletableFuture<Map<String, Object>> fees = !lookups.knowsConditions() ? completedFuture(object()) :
-            rates(key).thenApply(all ->
-            {
-                final int maker = highest(all, Wallet::makerRate);
-                final int taker = highest(all, FeeRates::takerRate);
-                return object("makerCommission", basisPoints(maker), "takerCommission", basisPoints(taker),
-                    "buyerCommission", 0, "sellerCommission", 0, "commissionRates", bySide(maker, taker));
-            });
+        final CompletableFuture<Map<String, Object>> fees = rates(key).thenApply(all ->
+        {
+            final int maker = highest(all, Wallet::makerRate);
+            final int taker = highest(all, FeeRates::takerRate);
+            return object("makerCommission", basisPoints(maker), "takerCommission", basisPoints(taker),
+                "buyerCommission", 0, "sellerCommission", 0, "commissionRates", bySide(maker, taker));
+        });
         final CompletableFuture<Account> main = lookups.account(key.participantId(), 0);
         final CompletableFuture<List<Account.Balance>> balances = omitsZeros ?
             main.thenApply(Wallet::withoutZeros) : main.thenCombine(listings.assets(), Wallet::withZeros);
@@ -161,7 +159,7 @@ final class Wallet
     /** The assets that have a custodian, by their ids. */
     private CompletableFuture<Map<Integer, FundedAsset>> funded(final Key key)
     {
-        return !funding.isActive() ? completedFuture(Map.of()) : funding.assets(key.participantId()).thenApply(all ->
+        return funding.assets(key.participantId()).thenApply(all ->
             all.stream().filter(each -> GavelOperator.NO_PARTICIPANT != each.terms().custodianId())
             .collect(Collectors.toMap(each -> each.asset().assetId(), each -> each)));
     }

@@ -108,13 +108,10 @@ final class ClusterGatekeeper implements Gatekeeper
         public byte[] onChallenge(final byte[] encodedChallenge)
         {
             final String serverFirst = new String(encodedChallenge, StandardCharsets.UTF_8);
-            String answer = challenge.answer(serverFirst);
-            if (serverFirst.contains(SessionKeys.LEADER_MARK + ",s="))
-            {
-                sessionKey = new byte[KEY_LENGTH];
-                new SecureRandom().nextBytes(sessionKey);
-                answer += SessionKeys.RELAY_MARK + Base64.getEncoder().encodeToString(sessionKey);
-            }
+            sessionKey = new byte[KEY_LENGTH];
+            new SecureRandom().nextBytes(sessionKey);
+            final String answer =
+                challenge.answer(serverFirst) + SessionKeys.RELAY_MARK + Base64.getEncoder().encodeToString(sessionKey);
             return answer.getBytes(StandardCharsets.UTF_8);
         }
     }

@@ -43,7 +43,7 @@ public final class DropCopyContext
         return this;
     }
 
-    /** By what it reads the events. A strict venue needs them. */
+    /** By what it reads the events. */
     public DropCopyContext credentials(final ArchiveCredentials follower)
     {
         credentials = follower;

@@ -197,7 +197,7 @@ final class OrderEntry
 
     private CompletableFuture<? extends Report> place(final Request request, final Instant deadline)
     {
-        final NewOrder order = terms(request).newOrder(lookups.knowsConditions()).parties(parties(request));
+        final NewOrder order = terms(request).newOrder().parties(parties(request));
         final long accountId = request.accountId();
         order.account(accountId != 0 ? accountId : OrderFlow.await(lookups.mainAccountId(participantId)));
         return unlessIdIsTaken(request, () -> trading.send(participantId, order, deadline));
@@ -224,7 +224,6 @@ final class OrderEntry
         });
     }
 
-    /** A venue with older rules takes one id alone. */
     private CompletableFuture<? extends Report> cancel(final Request request, final Instant deadline)
     {
         final OrderId id = request.target();
@@ -232,10 +231,6 @@ final class OrderEntry
         if (namesake != null && namesake.orderId() != id.orderId() && !namesake.last().clOrdId().equals(id.clOrdId()))
         {
             throw new CommandRejectedException("another order has this ClOrdID", RejectReason.DUPLICATE_CL_ORD_ID);
-        }
-        if (!lookups.knowsConditions())
-        {
-            return trading.send(participantId, id, deadline);
         }
         final CancelOrder cancel =
             id.clOrdId() == null ? CancelOrder.of(id.orderId()) : CancelOrder.ofClOrdId(id.clOrdId());
@@ -260,13 +255,13 @@ final class OrderEntry
         // Every replace has a Side, so a plain sell takes a short sale's mark back.
         final OrderParties given = parties(request);
         final boolean endsMark = given.shortSale() == null && newest.parties().shortSale() != null;
-        return terms(request).replace(name == null ? id : OrderId.ofClient(name), order, lookups.knowsConditions())
+        return terms(request).replace(name == null ? id : OrderId.ofClient(name), order)
             .parties(endsMark ? given.withShortSale(ShortSale.LONG) : given);
     }
 
     private OrderParties parties(final Request request)
     {
-        return new PartyFields(request.message(), lookups.knowsParties()).checked();
+        return new PartyFields(request.message(), true).checked();
     }
 
     private OrderTerms terms(final Request request)

@@ -101,8 +101,8 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
         }
     }
 
-    /** The order without its account. A venue that knows conditions keeps the fee out of CashOrderQty. */
-    NewOrder newOrder(final boolean knowsConditions)
+    /** The order without its account. The venue keeps the fee out of CashOrderQty. */
+    NewOrder newOrder()
     {
         final OrderRequest order =
             new OrderRequest().following(Convention.AMOUNT_BEFORE_FEE, Convention.FUNDS_REQUIRED);
@@ -128,11 +128,11 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
         order.stopLossLimitPrice = decimal(UserTags.STOP_LOSS_LIMIT_PX);
         order.postOnly = postOnly();
         checkCurrencyAndStart();
-        return order.toNewOrder(instrument(), knowsConditions);
+        return order.toNewOrder(instrument());
     }
 
     /** A term that is left out stays as it is. */
-    ReplaceOrder replace(final OrderId id, final OrderRecord recorded, final boolean knowsConditions)
+    ReplaceOrder replace(final OrderId id, final OrderRecord recorded)
     {
         final ExecutionReport order = recorded.last();
         expect(order.symbol().equals(text(Symbol.FIELD)) && order.side() == Mapping.SIDE.read(message()) &&
@@ -162,7 +162,7 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
         {
             replace.selfTradePrevention(prevention, scope == null ? SelfTradeScope.ACCOUNT : scope);
         }
-        return knowsConditions ? replace.endIfFilled() : replace;
+        return replace.endIfFilled();
     }
 
     /** A stop that has become a limit order may be called either. */

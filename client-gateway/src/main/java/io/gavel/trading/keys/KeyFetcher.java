@@ -57,8 +57,6 @@ final class KeyFetcher
     /** Where keys come from. */
     interface Source
     {
-        int idsPerQuery();
-
         CompletableFuture<List<OwnedKey>> lookUp(List<String> keyIds);
 
         /** Makes a key ready for use. Null as the value where its owner is not served any more. */
@@ -182,7 +180,7 @@ final class KeyFetcher
             changedOwners.remove(owner);
         }
         CompletableFuture<Void> last = completedFuture(null);
-        for (final List<List<String>> queries : split(split(take(wanted), venue.idsPerQuery()), QUERIES_AT_ONCE))
+        for (final List<List<String>> queries : split(split(take(wanted), OwnedKey.ASKED_MAX), QUERIES_AT_ONCE))
         {
             last = last.thenCompose(before -> pause).thenCompose(paused -> ask(queries));
         }

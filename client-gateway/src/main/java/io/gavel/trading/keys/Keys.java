@@ -10,7 +10,6 @@ import io.gavel.client.QueryRejectedException;
 import io.gavel.http.ApiException;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.Role;
-import io.gavel.venue.Feature;
 
 import java.time.Clock;
 import java.util.List;
@@ -265,12 +264,6 @@ public final class Keys implements AutoCloseable
 
     private final class VenueKeys implements KeyFetcher.Source
     {
-        @Override
-        public int idsPerQuery()
-        {
-            return client.behaviourVersion() < Feature.KEY_ROWS.behaviour() ? 1 : OwnedKey.ASKED_MAX;
-        }
-
         @Override
         public CompletableFuture<List<OwnedKey>> lookUp(final List<String> keyIds)
         {

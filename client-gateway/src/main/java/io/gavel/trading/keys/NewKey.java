@@ -81,7 +81,7 @@ public record NewKey(ApiKey key, String secret)
             joined(addresses), encoded), null);
     }
 
-    /** The same key, which may also register destinations and withdraw. Only a trader's can, from behaviour 10 on. */
+    /** The same key, which may also register destinations and withdraw. Only a trader's can. */
     public NewKey withdrawing()
     {
         return new NewKey(new ApiKey(key.keyId(), key.participantId(), key.kind(), key.rights(), key.expireTimeNs(),

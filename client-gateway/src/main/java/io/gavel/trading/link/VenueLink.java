@@ -14,9 +14,7 @@ import io.gavel.client.ShardStatus;
 import io.gavel.client.query.Futures;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Epochs;
-import io.gavel.venue.Feature;
 import io.gavel.venue.Listing;
-import io.gavel.venue.SchemaVersion;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -40,8 +38,6 @@ import java.util.stream.Stream;
 /** What goes over the gateway's session: commands get their deadline, and questions wait for them. For any thread. */
 public final class VenueLink
 {
-    private static final int ACTION_LOG_BEHAVIOUR = 8;
-
     private static final int ANYBODY = -1;
 
     // With the participant of each.
@@ -197,11 +193,10 @@ public final class VenueLink
         return embedded == null ? CompletableFuture.completedFuture(answer) : embedded.onAnswer(answer);
     }
 
-    /** The first shard's corporate actions behind an id. None where the venue keeps no log of them. */
+    /** The first shard's corporate actions behind an id. */
     public CompletableFuture<List<CorporateActionNotice>> corporateActions(final long afterActionId)
     {
-        return client.behaviourVersion() < ACTION_LOG_BEHAVIOUR ? CompletableFuture.completedFuture(List.of()) :
-            client.shard(0).corporateActions(afterActionId);
+        return client.shard(0).corporateActions(afterActionId);
     }
 
     /** Whether a restore has lost a participant for good. A restored shard 0 may still get him back from another. */
@@ -219,34 +214,8 @@ public final class VenueLink
         return cause instanceof QueryRejectedException e && RejectReason.UNKNOWN_PARTICIPANT == e.reason();
     }
 
-    public boolean knowsConditions()
-    {
-        return SchemaVersion.numberOf(client.behaviourVersion()) >= SchemaVersion.CONDITIONS;
-    }
-
-    public boolean knowsParties()
-    {
-        return SchemaVersion.numberOf(client.behaviourVersion()) >= SchemaVersion.ORDER_PARTIES;
-    }
-
-    /** Whether the venue records the orders that a gateway has refused. */
-    public boolean knowsRefusals()
-    {
-        return client.behaviourVersion() >= Feature.RECORDED_REFUSALS.behaviour();
-    }
-
-    public boolean knowsIncludedFees()
-    {
-        return client.behaviourVersion() >= Feature.INCLUDED_FEES.behaviour();
-    }
-
-    public boolean knowsFunding()
-    {
-        return SchemaVersion.numberOf(client.behaviourVersion()) >= SchemaVersion.FUNDING;
-    }
-
     /**
-     * Sends a command for a participant. A venue with older rules gets it without its deadline.
+     * Sends a command for a participant.
      *
      * @param deadline by this machine's clock; null for none.
      */
@@ -256,7 +225,7 @@ public final class VenueLink
         final GavelClient trader = client.onBehalfOf(participantId);
         final long askedNs = System.nanoTime();
         return underWay(participantId, command.apply(
-            deadline == null || !knowsConditions() ? trader : trader.withDeadline(clock.toLogTime(deadline)))
+            deadline == null ? trader : trader.withDeadline(clock.toLogTime(deadline)))
             .thenApply(answer ->
             {
                 if (answer instanceof Report report)
@@ -334,8 +303,7 @@ public final class VenueLink
         return client.self().thenCompose(self ->
         {
             onLogTime(self.timeNs(), askedNs);
-            final boolean hasId = SchemaVersion.numberOf(client.behaviourVersion()) >= SchemaVersion.EPOCHS;
-            return self.epoch() <= epochs.current() && (epochs.venueId() != 0 || !hasId) ?
+            return self.epoch() <= epochs.current() && epochs.venueId() != 0 ?
                 CompletableFuture.completedFuture(self) : client.epochs().thenCompose(told ->
                 {
                     return (client.isSharded() ? client.shard(0).epochs() : CompletableFuture.completedFuture(told))

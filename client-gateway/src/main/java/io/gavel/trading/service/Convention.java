@@ -1,6 +1,6 @@
 package io.gavel.trading.service;
 
-/** A rule of other venues that their clients rely on. An order that names it gets it, from behaviour 3 on. */
+/** A rule of other venues that their clients rely on. An order that names it gets it. */
 public enum Convention
 {
     /** A buyer's amount leaves the fee out, and is rounded down to the quote asset's decimals. */

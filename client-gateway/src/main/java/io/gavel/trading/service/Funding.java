@@ -9,7 +9,6 @@ import io.gavel.client.PaymentArchive;
 import io.gavel.client.PaymentListing;
 import io.gavel.client.PaymentLists;
 import io.gavel.client.PaymentPage;
-import io.gavel.client.VersionMismatchException;
 import io.gavel.client.Withdrawal;
 import io.gavel.http.ApiException;
 import io.gavel.schema.KeyRights;
@@ -19,7 +18,6 @@ import io.gavel.trading.keys.Key;
 import io.gavel.trading.link.VenueLink;
 import io.gavel.venue.Asset;
 
-import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -33,7 +31,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
  * Traders' deposits and withdrawals. The venue has the newer ones, and an archive the others. No call blocks.
- * Before the venue has {@linkplain #isActive() activated} funding, each fails with {@link VersionMismatchException}.
  */
 public final class Funding
 {
@@ -65,12 +62,6 @@ public final class Funding
     PaymentLists lists(final FundingDesk desk)
     {
         return desk.lists(archive);
-    }
-
-    /** Whether the venue has behaviour 10. */
-    public boolean isActive()
-    {
-        return link.knowsFunding();
     }
 
     /** The assets that have funding terms, with what the participant has used of today's limits. */
@@ -127,24 +118,24 @@ public final class Funding
     /** The same with a time, by this machine's clock, after which the venue does not do it. */
     public CompletableFuture<Payment> withdraw(final Key key, final Withdrawal wanted, final Instant deadline)
     {
-        return withdraw(key, wanted, wanted.amount(), false, deadline);
+        return withdraw(key, wanted, false, deadline);
     }
 
-    /** The same for an amount that includes the fee. Only a venue before behaviour 13 needs the fee as last read. */
+    /** The same for an amount that includes the fee. */
     public CompletableFuture<Payment> withdrawIncludingFee(
-        final Key key, final Withdrawal gross, final BigDecimal fee, final Instant deadline)
+        final Key key, final Withdrawal gross, final Instant deadline)
     {
-        return link.knowsIncludedFees() ? withdraw(key, gross, gross.amount(), true, deadline) :
-            withdraw(key, gross, gross.amount().subtract(fee), false, deadline);
+        return withdraw(key, gross, true, deadline);
     }
 
-    private CompletableFuture<Payment> withdraw(final Key key, final Withdrawal wanted, final BigDecimal amount,
-        final boolean includesFee, final Instant deadline)
+    private CompletableFuture<Payment> withdraw(
+        final Key key, final Withdrawal wanted, final boolean includesFee, final Instant deadline)
     {
         final int ownerId = key.participantId();
         return change(ownerId, deadline, wanted.asset(), (desk, asset) -> lookups.accountId(ownerId, wanted.accountId())
             .thenApply(accountId ->
-            new Withdrawal(wanted.clientId(), accountId, wanted.asset(), amount, wanted.address(), wanted.tag()))
+            new Withdrawal(wanted.clientId(), accountId, wanted.asset(), wanted.amount(), wanted.address(),
+            wanted.tag()))
             .thenCompose(request ->
             includesFee ? desk.withdrawIncludingFee(request, key.keyId()) : desk.withdraw(request, key.keyId())));
     }

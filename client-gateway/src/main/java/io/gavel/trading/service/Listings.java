@@ -12,7 +12,6 @@ import io.gavel.schema.TradingPhase;
 import io.gavel.trading.marketdata.MarketGateways;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
-import io.gavel.venue.SchemaVersion;
 import java.net.URI;
 
 import java.time.Clock;
@@ -45,7 +44,7 @@ public final class Listings
     private final Recent<TradingStates> states = new Recent<>(this::askStates);
     private final Recent<List<InstrumentGroup>> groups;
     private final Recent<Map<Integer, String>> outsideIds;
-    private final Recent<Optional<DayRoll>> roll = new Recent<>(this::askRoll);
+    private final Recent<Optional<DayRoll>> roll;
     // Those that are not delisted; null from a restore until the venue has answered.
     private volatile List<Listing> instruments;
     // What the client knew when the venue last answered. Each change makes another list.
@@ -98,6 +97,7 @@ public final class Listings
         this.client = client;
         this.patience = patience;
         groups = new Recent<>(client::groups);
+        roll = new Recent<>(client::dayRoll);
         outsideIds = new Recent<>(client::outsideIds);
         instruments = client.instruments();
     }
@@ -162,12 +162,6 @@ public final class Listings
         return tradingHours(groupId).thenCombine(roll.get(), (calendar, rolling) -> calendar
             .map(each -> new DayEnd(each.zone(), LocalTime.MIDNIGHT))
             .or(() -> rolling.map(each -> new DayEnd(each.zone(), each.time()))).orElse(DayEnd.MIDNIGHT_UTC));
-    }
-
-    private CompletableFuture<Optional<DayRoll>> askRoll()
-    {
-        return client.behaviourVersion() < SchemaVersion.behaviourOf(SchemaVersion.UNATTENDED) ?
-            CompletableFuture.completedFuture(Optional.empty()) : client.dayRoll();
     }
 
     /** Those that are known and not delisted. One that is new is among them a moment after somebody has looked. */

@@ -20,7 +20,6 @@ import io.gavel.trading.records.GivenIds;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.records.RecordsReader;
-import io.gavel.venue.Feature;
 import io.gavel.venue.Listing;
 import io.gavel.venue.OrderParties;
 
@@ -63,18 +62,6 @@ public final class Lookups
     public void forget()
     {
         mainAccountIds.clear();
-    }
-
-    /** Whether the venue has deadlines, fee queries and conventions. An upgraded one has them once it is activated. */
-    public boolean knowsConditions()
-    {
-        return link.knowsConditions();
-    }
-
-    /** Whether the venue records whose an order is. */
-    public boolean knowsParties()
-    {
-        return link.knowsParties();
     }
 
     /** The text for {@code PARTIES_REQUIRED}. It names the terms, if the venue tells them within two seconds. */
@@ -166,14 +153,13 @@ public final class Lookups
     /** The participant's fee tier and volume; empty where the venue has no tiers. */
     public CompletableFuture<Optional<FeeStanding>> feeStanding(final int participantId)
     {
-        return link.knowsFunding() ? link.onBehalfOf(participantId).feeStanding() : completedFuture(Optional.empty());
+        return link.onBehalfOf(participantId).feeStanding();
     }
 
-    /** The worth limits of the participant and its accounts; empty on a venue that has not activated them. */
+    /** The worth limits of the participant and its accounts. */
     public CompletableFuture<List<WorthUse>> worthLimits(final int participantId)
     {
-        return link.ask(participantId, trader -> trader.behaviourVersion() < Feature.WORTH_LIMITS.behaviour() ?
-            completedFuture(List.of()) : trader.worthLimits(participantId));
+        return link.ask(participantId, trader -> trader.worthLimits(participantId));
     }
 
     /** Who the participant is, and whether a kill switch stops him. */

@@ -82,21 +82,20 @@ public final class OrderRequest
     /**
      * The order for the venue, without its account.
      *
-     * @param knowsConditions whether the venue has the rules that conventions need. An older one gets none.
      * @throws InvalidOrderException where terms are missing, or do not go together.
      */
-    public NewOrder toNewOrder(final Listing instrument, final boolean knowsConditions)
+    public NewOrder toNewOrder(final Listing instrument)
     {
         if (amount != null && follows(Convention.AMOUNT_BEFORE_FEE))
         {
             amount = amount.setScale(instrument.quote().decimals(), RoundingMode.DOWN);
         }
-        if (knowsConditions && ordType == OrdType.ONE_CANCELS_OTHER && follows(Convention.PAIR_POSTS_ONLY))
+        if (ordType == OrdType.ONE_CANCELS_OTHER && follows(Convention.PAIR_POSTS_ONLY))
         {
             postOnly = PostOnly.REJECT;
         }
         final NewOrder order = toNewOrder();
-        final boolean isMarketBuy = knowsConditions && ordType == OrdType.MARKET && side == Side.BUY;
+        final boolean isMarketBuy = ordType == OrdType.MARKET && side == Side.BUY;
         if (isMarketBuy && amount != null && follows(Convention.AMOUNT_BEFORE_FEE))
         {
             order.amountBeforeFee();
@@ -105,7 +104,7 @@ public final class OrderRequest
         {
             order.requireFunds();
         }
-        if (knowsConditions && stopPrice != null && follows(Convention.STOP_MUST_WAIT))
+        if (stopPrice != null && follows(Convention.STOP_MUST_WAIT))
         {
             order.requireStopToWait();
         }

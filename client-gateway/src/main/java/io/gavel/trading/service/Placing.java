@@ -104,10 +104,6 @@ record Placing(VenueLink link, Lookups lookups, ClOrdIds ids, int participantId,
 
     private CompletableFuture<Placed> reuseIdOf(final OrderRecord closed)
     {
-        if (!link.knowsConditions())
-        {
-            throw rejected(RejectReason.DUPLICATE_CL_ORD_ID);
-        }
         target.order.reuseClOrdIdOf(closed.orderId());
         return send(closed.orderId()).thenCompose(answer -> onAnswer(answer, false));
     }

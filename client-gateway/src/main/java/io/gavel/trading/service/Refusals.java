@@ -40,10 +40,6 @@ public final class Refusals
     /** The sender's answer does not wait for it. */
     public void record(final int participantId, final RefusedOrder order)
     {
-        if (!link.knowsRefusals())
-        {
-            return;
-        }
         try
         {
             link.onBehalfOf(participantId).recordRefusal(order).whenComplete((answer, failure) ->

@@ -137,7 +137,7 @@ public final class Trading
             throw request.refusal;
         }
         final Listing instrument = listings.instrument(request.symbol);
-        request.toNewOrder(instrument, link.knowsConditions()).account(1).check(instrument);
+        request.toNewOrder(instrument).account(1).check(instrument);
     }
 
     /**
@@ -174,7 +174,7 @@ public final class Trading
         return listings.find(request.symbol).thenCompose(instrument ->
             lookups.accountId(participantId, request.accountId).thenApply(id -> new Placing(link, lookups, ids,
             participantId, request, new Placing.Target(instrument, id,
-            request.toNewOrder(instrument, link.knowsConditions()).account(id), deadline))));
+            request.toNewOrder(instrument).account(id), deadline))));
     }
 
     /** Whether an order was refused before anybody had looked at its id. Its first try may have passed. */
@@ -269,8 +269,7 @@ public final class Trading
     public CompletableFuture<Attributed> attributedChange(final int participantId, final OrderId id,
         final OrderChange change, final OrderParties parties, final Instant deadline, final Convention... conventions)
     {
-        final boolean mustStopWait =
-            link.knowsConditions() && List.of(conventions).contains(Convention.STOP_MUST_WAIT);
+        final boolean mustStopWait = List.of(conventions).contains(Convention.STOP_MUST_WAIT);
         return link.send(participantId, deadline, trader ->
             (id.clOrdId() == null ? trader.order(id.orderId()) : trader.orderByClOrdId(id.clOrdId()))
             .thenCompose(order -> replace(participantId, trader, order.instrument(), change.clOrdId(),

@@ -196,12 +196,6 @@ class KeyFetcherTest implements KeyFetcher.Source
     }
 
     @Override
-    public int idsPerQuery()
-    {
-        return OwnedKey.ASKED_MAX;
-    }
-
-    @Override
     public CompletableFuture<List<OwnedKey>> lookUp(final List<String> keyIds)
     {
         queries.incrementAndGet();

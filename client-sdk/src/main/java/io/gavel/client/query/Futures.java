@@ -1,5 +1,7 @@
 package io.gavel.client.query;
 
+import io.gavel.client.VersionMismatchException;
+
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -19,6 +21,17 @@ public final class Futures
     {
         return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
             .thenApply((done) -> futures.stream().map(CompletableFuture::join).toList());
+    }
+
+    /**
+     * Gives another answer where the venue is too old for the question. It is only for what a server must know to show
+     * the data of an old release, which the operator checks before he activates.
+     */
+    public static <T> CompletableFuture<T> untilActivated(
+        final CompletableFuture<T> answer, final Supplier<CompletableFuture<T>> other)
+    {
+        return answer.exceptionallyCompose(
+            (failure) -> cause(failure) instanceof VersionMismatchException ? other.get() : failedFuture(failure));
     }
 
     /** Repeats a step while it gives true. Unlike a chain of futures, it keeps nothing of the earlier steps. */

@@ -38,15 +38,6 @@ public final class KeyQueries
             (rows) -> rows.stream().limit(max).map(OwnedKey::key).toList());
     }
 
-    /** The key with an id, or else the next one. Every behaviour answers it. */
-    public static Query<?, ?, List<ApiKey>> from(final String keyId)
-    {
-        // No id has a letter as high as '~', so none lies between this one and the wanted one.
-        final int last = keyId.length() - 1;
-        return after(keyId.substring(0, last) + (char)(keyId.charAt(last) - 1) +
-            (keyId.length() < ApiKeyQueryEncoder.afterKeyIdLength() ? "~" : ""), 1);
-    }
-
     /** The keys with some ids; without any, those of a participant. */
     public static Query<?, ?, List<OwnedKey>> lookUp(final int participantId, final List<String> keyIds)
     {

@@ -16,8 +16,6 @@ public interface ShardCore extends AutoCloseable
 
     boolean hasEnded();
 
-    int behaviourVersion();
-
     InstrumentCache cache();
 
     Duration answerTimeout();

@@ -12,12 +12,6 @@ public interface ShardLinks
     /** How many shards there are, as far as is known: 1 without shards. */
     int count();
 
-    /** That of shard 0, which is activated last; 0 if it is not known. */
-    default int behaviourVersion()
-    {
-        return 0;
-    }
-
     /** Whether a question to the shard would go out at once. */
     boolean isConnected(int shardId);
 

@@ -252,7 +252,7 @@ public final class ShardQueries
             (id) -> message(new ShardStepEncoder()).correlationId(id).step(step).shardId(shardId).value(value));
     }
 
-    /** Passes on what a shard with so many changes has answered to FIND_EXCESS. Before behaviour 17, give 0 changes. */
+    /** Passes on what a shard with so many changes has answered to FIND_EXCESS. */
     public static Query<?, ?, Progress> tellExcess(
         final int sourceId, final long from, final long found, final long copyCursor)
     {
@@ -307,7 +307,7 @@ public final class ShardQueries
             (id) -> message(new FundsQueryEncoder()).correlationId(id).shardId(shardId).cursor(cursor).all(flag(true)));
     }
 
-    /** The same, but from behaviour 18 on only the rows with a debt. */
+    /** The same, but only the rows with a debt. */
     public static Query<?, ?, FundsPage> debtRows(final int shardId, final long cursor)
     {
         return funds("the query for the debts with shard " + shardId, (id) -> message(new FundsQueryEncoder())

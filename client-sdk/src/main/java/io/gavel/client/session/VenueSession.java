@@ -16,15 +16,23 @@ import io.gavel.client.query.QueryDesk;
 import io.gavel.client.transport.Message;
 import io.gavel.client.transport.Transport;
 import io.gavel.client.transport.TransportListener;
+import io.gavel.schema.ActivateBehaviourDecoder;
+import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.NewOrderSingleDecoder;
+import io.gavel.schema.OrderCancelReplaceRequestDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ResumeAckDecoder;
 import io.gavel.schema.ResumeEncoder;
+import io.gavel.venue.AdminCommand;
+import io.gavel.venue.Feature;
 import io.gavel.venue.OrderParties;
 import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.ShardMap;
 import org.agrona.DirectBuffer;
 
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -45,6 +53,10 @@ public final class VenueSession implements TransportListener
     /** Version of this library, 8 bits each of major, minor and patch. */
     private static final int SDK_VERSION = 1 << 8;
 
+    // What an upgrade takes, and what stops trading.
+    private static final Set<AdminCommand> BEFORE_ACTIVATION = EnumSet.of(AdminCommand.ACTIVATE_BEHAVIOUR,
+        AdminCommand.HASH_STATE, AdminCommand.TAKE_SNAPSHOT, AdminCommand.HALT, AdminCommand.KILL);
+
     private final int connectionId;
     private final Transport transport;
     private final Listeners listeners;
@@ -59,7 +71,7 @@ public final class VenueSession implements TransportListener
     private SessionState state = SessionState.DISCONNECTED;
     private boolean areInstrumentsLoaded;
     private int refusedLogons;
-    private int versionAtResume;
+    private boolean wasOldAtResume;
     // From a restore until the connection is resumed.
     private boolean hasGoneBack;
     private long nowNs;
@@ -146,12 +158,33 @@ public final class VenueSession implements TransportListener
     /** Why a message can't be sent: the session has ended, or the venue's rules are older. Else null. Any thread. */
     public Throwable refusalOf(final DirectBuffer message)
     {
-        final int needed = SchemaVersion.numberIn(message, 0);
-        final int inForce = adapter.versionInForce();
-        return needed <= inForce || terminalCause != null ? terminalCause : new VersionMismatchException(
-            "this call needs behaviour " + SchemaVersion.behaviourOf(needed) + ", and the venue follows behaviour " +
-            SchemaVersion.behaviourOf(inForce) + ": nothing was sent. Its operator has to upgrade the nodes and run " +
-            "./gavel activate " + SchemaVersion.behaviourOf(needed), null);
+        final int behaviour = behaviourVersion();
+        final boolean isKnown = SchemaVersion.numberIn(message, 0) <= adapter.versionInForce();
+        if (terminalCause != null || isKnown && !(Feature.mustActivate(behaviour) && needsActivation(message)))
+        {
+            return terminalCause;
+        }
+
+        return new VersionMismatchException("the venue follows behaviour " + behaviour + ", which is too old for " +
+            "this call: nothing was sent. Its operator has to end the upgrade first, by ./gavel activate " +
+            SchemaVersion.behaviourOf(SchemaVersion.NEWEST.number()), null);
+    }
+
+    // An old venue may give another meaning to these, although it knows their version.
+    private boolean needsActivation(final DirectBuffer message)
+    {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(message, 0);
+        if (header.schemaId() == ActivateBehaviourDecoder.SCHEMA_ID && AdminCommand.of(header.templateId()) != null)
+        {
+            return !BEFORE_ACTIVATION.contains(AdminCommand.of(header.templateId()));
+        }
+
+        return hasHeardOfShards && switch (header.templateId())
+        {
+            case NewOrderSingleDecoder.TEMPLATE_ID, OrderCancelReplaceRequestDecoder.TEMPLATE_ID ->
+                header.schemaId() == NewOrderSingleDecoder.SCHEMA_ID;
+            default -> false;
+        };
     }
 
     /** The behaviour version that the venue follows. Any thread. */
@@ -200,7 +233,7 @@ public final class VenueSession implements TransportListener
                 {
                     beginResume(nowNs);
                 }
-                else if (resume.isQuietTooLong(nowNs) || isVenueIdNew() || areShardsNew())
+                else if (resume.isQuietTooLong(nowNs) || isNewlyActivated())
                 {
                     state = SessionState.RESUMING;
                     resume.beginProbe(nowNs);
@@ -215,17 +248,10 @@ public final class VenueSession implements TransportListener
         return work;
     }
 
-    /** Whether the venue has activated the rules that give it an id. Only the answer to a resume tells it. */
-    private boolean isVenueIdNew()
+    /** An upgrade from an old release may have given the venue its id, which only the answer to a resume tells. */
+    private boolean isNewlyActivated()
     {
-        return versionAtResume < SchemaVersion.EPOCHS && adapter.versionInForce() >= SchemaVersion.EPOCHS;
-    }
-
-    /** Whether the venue has activated the rules by which it notes that this client uses all shards. */
-    private boolean areShardsNew()
-    {
-        return shardsListener != null && versionAtResume < SchemaVersion.SHARDS &&
-            adapter.versionInForce() >= SchemaVersion.SHARDS;
+        return wasOldAtResume && !Feature.mustActivate(behaviourVersion());
     }
 
     /** Ends the conversation: everything unanswered fails. */
@@ -451,7 +477,7 @@ public final class VenueSession implements TransportListener
             return;
         }
         reports.epoch(Math.max(0, ack.venueId()), Math.max(0, ack.epoch()), Math.max(0, ack.epochAfterSeq()));
-        versionAtResume = adapter.versionInForce();
+        wasOldAtResume = Feature.mustActivate(behaviourVersion());
         final boolean isProgress = reports.onResumed(ack.firstReportSeq(), newest, nowNs);
         if (reports.sequence().lastSeq() < newest)
         {
@@ -468,13 +494,13 @@ public final class VenueSession implements TransportListener
         {
             watch.onLive(unresolved, nowNs);
             transport.onResumed(nowNs);
-            if (connected.isDone() && versionAtResume >= SchemaVersion.UNATTENDED)
+            if (connected.isDone())
             {
                 // Only sessions that are there are told that a symbol has changed or has a successor.
                 queries.refreshInstruments();
             }
         }
-        if ((ack.shardCount() > 0 || hasHeardOfShards) && versionAtResume >= SchemaVersion.SHARDS)
+        if (ack.shardCount() > 0 || hasHeardOfShards)
         {
             // Only sessions that are there are told of a change.
             onShardsChanged();

@@ -7,7 +7,6 @@ import io.gavel.client.query.Progress;
 import io.gavel.client.query.ShardLinks;
 import io.gavel.client.query.ShardQueries;
 import io.gavel.schema.ShardStepType;
-import io.gavel.venue.Feature;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +21,7 @@ record CatchUp(ShardLinks links, int targetId)
 {
     private static final Duration ANSWER_WAIT = Duration.ofSeconds(3);
 
-    /** Gives false if the shard refuses the question: to all but operators, and before behaviour 16. */
+    /** Gives false if the shard refuses the question, as it does to all but operators. */
     CompletableFuture<Boolean> attempt(final boolean waits)
     {
         // A source may die halfway. The next attempt then goes on without it.
@@ -38,8 +37,7 @@ record CatchUp(ShardLinks links, int targetId)
         final LongFunction<CompletableFuture<Progress>> renew =
             (fromNs) -> links.ask(targetId, ShardQueries.step(ShardStepType.RENEW_LEASE, shardCount - 1, fromNs));
 
-        return links.behaviourVersion() < Feature.LEASES.behaviour() ? completedFuture(null) :
-            renew.apply(0).thenCompose((time) -> time.value() == 0 ? completedFuture(time) :
+        return renew.apply(0).thenCompose((time) -> time.value() == 0 ? completedFuture(time) :
             Futures.all(sources.mapToObj(this::bringAllFrom).toList())
             .thenCompose((done) -> renew.apply(time.value())));
     }

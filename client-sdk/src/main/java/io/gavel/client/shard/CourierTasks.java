@@ -65,12 +65,6 @@ public final class CourierTasks implements Shards.Tasks
         }
 
         @Override
-        public int behaviourVersion()
-        {
-            return open.behaviourVersion();
-        }
-
-        @Override
         public int count()
         {
             return open.count();
@@ -205,7 +199,6 @@ public final class CourierTasks implements Shards.Tasks
         final List<Long> versions = statuses.containsKey(0) ? statuses.get(0).debtVersions() : List.of();
         if (sourceId == 0 && !versions.isEmpty() && versions.get(0) > 0)
         {
-            // Before behaviour 14, shard 0 refuses the question.
             run("announced debts to shard " + targetId, targetId,
                 () -> links.ask(0, ShardQueries.step(ShardStepType.CONFIRM_DEBTS, targetId, 0))
                 .handle((news, refusal) -> refusal == null ? deliveries.confirmDebts(targetId) : links.after(PAUSE))

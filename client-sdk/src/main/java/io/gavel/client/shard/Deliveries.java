@@ -9,7 +9,6 @@ import io.gavel.client.query.ShardQueries;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ShardStepType;
 import io.gavel.venue.CopiedCommands;
-import io.gavel.venue.Feature;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -119,7 +118,6 @@ public final class Deliveries
     {
         final AtomicLong cursor = new AtomicLong(delay.isZero() ? 0 : 1);
 
-        // Shards refuse this before behaviour 15.
         return ShardReads.unlessRefused(Futures.repeat(() ->
             links.ask(sourceId, ShardQueries.copies(0, CONTROLS, cursor.get(), false))
             .thenCompose((page) -> page.commands().length == 0 ? completedFuture(false) :
@@ -156,11 +154,10 @@ public final class Deliveries
             .thenApply((progress) -> progress.value() > target.copyCursor() && !timeUp.isDone())));
     }
 
-    /** Tells the target who is above his share of a limit on the source. Shards refuse before behaviour 16. */
+    /** Tells the target who is above his share of a limit on the source. */
     CompletableFuture<?> excess(final int sourceId, final int targetId)
     {
-        return links.behaviourVersion() < Feature.STRICT_SHARES.behaviour() ? excess(sourceId, targetId, 0) :
-            links.ask(sourceId, ShardQueries.awaitCopies(0))
+        return links.ask(sourceId, ShardQueries.awaitCopies(0))
             .thenCompose((copies) -> excess(sourceId, targetId, copies.value()));
     }
 

@@ -2,8 +2,6 @@ package io.gavel.client.shard;
 
 import io.gavel.client.GavelException;
 import io.gavel.client.Identity;
-import io.gavel.client.VersionMismatchException;
-import io.gavel.client.query.Futures;
 import io.gavel.client.query.Places;
 import io.gavel.client.query.Progress;
 import io.gavel.client.query.Queries;
@@ -120,12 +118,9 @@ public final class MergedSequence
             telling.ask();
         }
 
-        // Before behaviour 16, a shard knows no readers.
         private CompletableFuture<Long> eventsRead(final long ownSeq, final long wantedSeq)
         {
-            return links.ask(shardId, ShardQueries.eventsRead(ownSeq, wantedSeq)).thenApply(Progress::value)
-                .exceptionallyCompose((failure) -> Futures.cause(failure) instanceof VersionMismatchException ?
-                completedFuture(0L) : failedFuture(failure));
+            return links.ask(shardId, ShardQueries.eventsRead(ownSeq, wantedSeq)).thenApply(Progress::value);
         }
 
         CompletableFuture<?> coverOrOmit()

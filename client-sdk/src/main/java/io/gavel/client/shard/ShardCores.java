@@ -268,12 +268,6 @@ public class ShardCores<C extends ShardCore> implements ShardConnections<C>
     }
 
     @Override
-    public int behaviourVersion()
-    {
-        return first.behaviourVersion();
-    }
-
-    @Override
     public int count()
     {
         return placement.map().count();

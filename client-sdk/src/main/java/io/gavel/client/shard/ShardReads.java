@@ -73,7 +73,7 @@ record ShardReads(ShardCores<?> cores, SentIds sentIds) implements SpreadQueries
             failedFuture(failure));
     }
 
-    /** How many orders for the day are open beyond shard 0. Shards refuse to say that before behaviour 15. */
+    /** How many orders for the day are open beyond shard 0. */
     CompletableFuture<Long> furtherDayOrders()
     {
         return Futures.all(cores.filled().filter((id) -> id > 0).mapToObj((id) -> unlessRefused(

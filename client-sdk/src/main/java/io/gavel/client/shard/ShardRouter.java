@@ -14,7 +14,6 @@ import io.gavel.client.query.Shards;
 import io.gavel.client.query.SharedQuestion;
 import io.gavel.client.query.SpreadQueries;
 import io.gavel.client.transport.Message;
-import io.gavel.venue.Feature;
 import io.gavel.venue.Listing;
 import io.gavel.venue.ShardMap;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -81,7 +80,7 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
     // So an operator needs no courier for a shard that was away. Where this fails, status says that the shard waits.
     private void catchUp(final ShardMap map)
     {
-        if (map.isSharded() && mayCatchUp && cores.core(0).behaviourVersion() >= Feature.CAUGHT_UP_SHARDS.behaviour())
+        if (map.isSharded() && mayCatchUp)
         {
             cores.filled().filter((id) -> !cores.presence(id).isAway())
                 .forEach((id) -> new CatchUp(cores, id).attempt(false).thenAccept((may) -> mayCatchUp = may));
@@ -107,7 +106,7 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
         cores.filled().filter(cores::isConnected).forEach((id) -> protection.told.add(cores.core(id)));
     }
 
-    /** A shard that was added since gets it before its first order. From behaviour 17 on, shard 0 tells it too. */
+    /** A shard that was added since gets it before its first order. Shard 0 tells it too. */
     void protect(final ShardCore core)
     {
         final Protection last = protection;
@@ -217,7 +216,7 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
             return completedFuture(true);
         }
 
-        // A trader may not ask this, and can pay nothing out there. Before behaviour 13, no shard has others' debts.
+        // A trader may not ask this, and can pay nothing out there.
         return holdsSoon(cores.ask(shardId, ShardQueries.status()).thenApply((own) -> !own.debtVersions().isEmpty()))
             .thenCompose((needsDebts) -> needsDebts ? tellDebts(0, shardId) : completedFuture(true))
             .thenCompose((isTold) -> isTold || requestKey <= 0 ? completedFuture(isTold) :

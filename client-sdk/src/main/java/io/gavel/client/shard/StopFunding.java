@@ -48,7 +48,7 @@ final class StopFunding
             .toList()).thenApply((sent) -> true);
     }
 
-    // A shard refuses before behaviour 15, and while it is not ready. The next round asks again.
+    // A shard refuses while it is not ready. The next round asks again.
     private CompletableFuture<FundsPage> ask(final int id, final Query<?, ?, FundsPage> query)
     {
         return !links.isConnected(id) ? completedFuture(NOTHING) : links.ask(id, query).exceptionallyCompose(

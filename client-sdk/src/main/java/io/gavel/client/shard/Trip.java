@@ -22,7 +22,6 @@ import io.gavel.schema.SetCancelOnDisconnectDecoder;
 import io.gavel.schema.SetPasswordDecoder;
 import io.gavel.schema.SetRoleDecoder;
 import io.gavel.schema.Side;
-import io.gavel.venue.Feature;
 import io.gavel.venue.FundsCodes;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Reach;
@@ -327,9 +326,7 @@ final class Trip<T extends Report> implements Lanes.Step
     // A shard that still keeps the id gets the command, and refuses it as one engine would.
     private CompletableFuture<Integer> shardOfNewId(final int homeId)
     {
-        // Shard 0 is activated last, and the session with another shard may not be open yet.
-        final boolean mayAsk = cores.core(0).behaviourVersion() >= Feature.SINGLE_REUSE.behaviour();
-        final long others = mayAsk ? otherShardsOfId(homeId) : 0;
+        final long others = otherShardsOfId(homeId);
 
         return Futures.all(cores.filled().filter((id) -> (others & 1L << id) != 0)
             .mapToObj((id) -> router.soon(id, lane.executed(id).thenCompose((done) -> router.reads
@@ -479,7 +476,7 @@ final class Trip<T extends Report> implements Lanes.Step
     private CompletableFuture<T> send(final int shardId, final int tryCode)
     {
         final ShardCore core = cores.core(shardId);
-        final boolean namesTry = routing.setsTerms && core.behaviourVersion() >= Feature.NEEDED_FUNDS.behaviour();
+        final boolean namesTry = routing.setsTerms;
         final int tail = namesTry ? Long.BYTES + 1 : tryCode >= FundsCodes.LAST_TRY ? 1 : 0;
         final UnsafeBuffer message = new UnsafeBuffer(Arrays.copyOf(bytes, bytes.length + tail));
         Arrays.fill(message.byteArray(), bytes.length, message.capacity(), (byte)(namesTry ? tryCode : 1));
@@ -547,7 +544,7 @@ final class Trip<T extends Report> implements Lanes.Step
             (T)at(order, order.eventSeq(), order.epoch(), 1 + missingId) : report;
     }
 
-    // Before behaviour 15 a shard names no amount. It gets half of what there is, and then all.
+    // A shard that names no amount gets half of what there is, and then all.
     private CompletableFuture<Boolean> gather(
         final int shardId, final T report, final int round, final Funding.Search search)
     {

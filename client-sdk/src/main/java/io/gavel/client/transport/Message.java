@@ -87,7 +87,7 @@ public final class Message
 
     /**
      * What the encoder has written, header included, and for whom a gateway sends it: {@link #ONESELF} for nobody.
-     * It is in the oldest schema version that holds it, so that older venues understand it.
+     * It is in the oldest schema version that holds it, which is the shortest.
      */
     public static UnsafeBuffer bytes(final MessageEncoderFlyweight encoder, final int onBehalfOf)
     {

@@ -160,7 +160,7 @@ public final class TlsTransport implements Transport
         }
         else if (kind == RelayFrame.PROOF_ANSWERED)
         {
-            publisher.onProofAnswered(body.getLong(), body.get() != 0);
+            publisher.onProofAnswered(body.getLong());
         }
     }
 

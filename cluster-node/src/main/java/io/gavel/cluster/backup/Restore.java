@@ -193,7 +193,7 @@ public final class Restore
             requireClosable();
         }
         removeTraces(staged);
-        for (final Path copy : behaviourVersion >= Feature.DISTINCT_EPOCHS.behaviour() ? copies : List.<Path>of())
+        for (final Path copy : Feature.DISTINCT_EPOCHS.isIn(behaviourVersion) ? copies : List.<Path>of())
         {
             final int next = Math.max(loggedNumber, RestoreNote.read(copy)) + 1;
             number = Math.min(Math.max(number, next), Lineage.RESTORES_MAX);
@@ -210,7 +210,7 @@ public final class Restore
         final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
         for (int i = 0; i < directories.targets().size(); i++)
         {
-            // A node has to know before it has replayed its log that the venue may be strict.
+            // An older build has to refuse the directory before it has replayed the log.
             final NodeFormat format = new NodeFormat(directories.staged(i), NodeBuild.newestBehaviour());
             format.mark(behaviourVersion);
             if (new NodeFormat(from, NodeBuild.newestBehaviour()).isNewVenue())
@@ -250,7 +250,7 @@ public final class Restore
     private void requireClosable()
     {
         final String mend = ". Go on with --open, and keep clients away until you have halted the market";
-        if (behaviourVersion < Feature.CLOSED_RESTORES.behaviour())
+        if (!Feature.CLOSED_RESTORES.isIn(behaviourVersion))
         {
             throw new BackupException(from + " follows behaviour " + behaviourVersion + ", and a venue can come back " +
                 "closed only from behaviour " + Feature.CLOSED_RESTORES.behaviour() + mend);
@@ -385,7 +385,7 @@ public final class Restore
         final Epochs epochs = replay.exchange().venue().lineage().events();
         final int before = epochs.restores().size();
         restores = 0 == epochs.venueId() || before == Lineage.RESTORES_MAX ? 0 : before + 1;
-        if (restores > 0 && behaviourVersion >= Feature.CLOSED_RESTORES.behaviour())
+        if (restores > 0 && Feature.CLOSED_RESTORES.isIn(behaviourVersion))
         {
             // The new epoch's number is not known yet, but it is above all others.
             lockedOut = lockOuts.apply(epochs.then(Integer.MAX_VALUE, replay.eventSeq()));

@@ -9,8 +9,8 @@ import io.aeron.driver.media.UdpChannelTransport;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.gavel.cluster.logon.CallerNotes;
 import io.gavel.cluster.logon.Datagrams;
-import io.gavel.cluster.logon.Strictness;
 import io.gavel.packet.JoiningEndpoint;
 import io.gavel.packet.Stalls;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -29,8 +29,6 @@ import java.util.function.IntSupplier;
 public final class BoundedEndpoint extends JoiningEndpoint
 {
     static final int SDK_TERM_LENGTH = 1 << 20;
-    // An SDK of release 113992e2 on a driver that it shares has Aeron's default.
-    private static final int OLD_TERM_LENGTH = 16 << 20;
     // Another node may have longer terms than this one.
     private static final int PEER_TERM_LENGTH = 64 << 20;
 
@@ -60,14 +58,13 @@ public final class BoundedEndpoint extends JoiningEndpoint
     }
 
     /** The ports of a node. The one for commands gets a gate, and is not read while that is closed. */
-    static ReceiveChannelEndpointSupplier supplier(final NodeContext context, final Strictness strictness,
+    static ReceiveChannelEndpointSupplier supplier(final NodeContext context, final CallerNotes notes,
         final Stalls stalls, final Function<UdpChannelTransport, BooleanSupplier> gates, final Runnable onIngressPacket)
     {
         return (channel, dispatcher, status, driver) ->
         {
             final BoundedEndpoint port = new BoundedEndpoint(channel, dispatcher, status, driver, stalls,
-                new Bounds(Datagrams.OF_NODE, termLengthMax(channel.channelUri(), context, strictness),
-                strictness::onRefusedFrame));
+                new Bounds(Datagrams.OF_NODE, termLengthMax(channel.channelUri(), context), notes::onRefusedFrame));
             if ("ingress".equals(channel.channelUri().get("alias")))
             {
                 port.isGateClosed = gates.apply(port);
@@ -91,13 +88,12 @@ public final class BoundedEndpoint extends JoiningEndpoint
             stalls, new Bounds(Datagrams.OF_BACKUP, () -> LogBufferDescriptor.TERM_MAX_LENGTH, onRefused));
     }
 
-    private static IntSupplier termLengthMax(
-        final ChannelUri port, final NodeContext context, final Strictness strictness)
+    private static IntSupplier termLengthMax(final ChannelUri port, final NodeContext context)
     {
         final String endpoint = port.get("endpoint");
         if ("ingress".equals(port.get("alias")) || context.node().archiveEndpoint().equals(endpoint))
         {
-            return () -> Math.max(termLengthMax(context), strictness.isStrict() ? 0 : OLD_TERM_LENGTH);
+            return () -> termLengthMax(context);
         }
         // A recording keeps the terms that it was begun with.
         return context.node().consensusEndpoint().equals(endpoint) ?

@@ -31,11 +31,11 @@ import io.gavel.cluster.duty.SleepingThreads;
 import io.gavel.cluster.events.EventPeers;
 import io.gavel.cluster.logon.ArchiveAdditions;
 import io.gavel.cluster.logon.ArchiveGuard;
+import io.gavel.cluster.logon.CallerNotes;
 import io.gavel.cluster.logon.ConsensusGuard;
 import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.cluster.logon.IngressGuard;
 import io.gavel.cluster.logon.IpcLimits;
-import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.cluster.metrics.Hops;
 import io.gavel.cluster.throttle.Budgets;
@@ -163,7 +163,7 @@ public final class NodeContexts
 
     /** Launches driver, archive and consensus module. The additions are what the node answers for its archive. */
     public ClusteredMediaDriver launch(
-        final VenueAuthenticator authenticator, final CredentialDirectory credentials, final Strictness strictness,
+        final VenueAuthenticator authenticator, final CredentialDirectory credentials, final CallerNotes notes,
         final Hops hops, final Supplier<DirectBuffer> notices, final ArchiveAdditions additions,
         final IntSupplier behaviour)
     {
@@ -181,14 +181,14 @@ public final class NodeContexts
             ThreadPriorities.forgoRealTime();
         }
         driver.receiveChannelEndpointSupplier(
-            BoundedEndpoint.supplier(context, strictness, receiveStalls, ingressGates, onIngressPacket));
+            BoundedEndpoint.supplier(context, notes, receiveStalls, ingressGates, onIngressPacket));
         final Supplier<IdleStrategy> recorderIdle = AfterWork.of(archiveIdle, hops::onArchiveCycle);
-        final Runnable guard = ArchiveGuard.install(archive, credentials, strictness, context.feedsMax(), additions);
+        final Runnable guard = ArchiveGuard.install(archive, credentials, notes, context.feedsMax(), additions);
         final Supplier<IdleStrategy> guardedIdle = AfterWork.always(
             ArchiveThreadingMode.SHARED == archive.threadingMode() ? recorderIdle : archiveIdle, guard);
         archive.recorderIdleStrategySupplier(recorderIdle).replayerIdleStrategySupplier(archiveIdle)
             .idleStrategySupplier(AfterWork.always(guardedIdle, new ArchiveThrift(archive, clock)::poll));
-        ConsensusGuard.install(consensus, strictness);
+        ConsensusGuard.install(consensus, notes);
         consensus.authorisationServiceSupplier(() -> withProofs(backupsOnly(credentials)));
         final BooleanSupplier takesIngress = () -> takesIngress(consensus);
         consensus.idleStrategySupplier(BetweenCycles.of(AfterWork.of(consensusIdle, hops::onConsensusCycle),

@@ -90,7 +90,7 @@ public enum NodeSetting
     /** Term length of the replicated log. The leader drops a message that is longer than an eighth of it. */
     LOG_TERM_LENGTH("gavel.log.term.length", "a power of two from 64k to 1g", "16m", "64m"),
 
-    /** Longest term that a caller's stream may have. 1m is always allowed, and 16m while the venue is not strict. */
+    /** Longest term that a caller's stream may have. 1m is always allowed. */
     INGRESS_TERM_LENGTH("gavel.ingress.term.length", "a power of two from 64k to 1g", "1m", "2m"),
 
     /** Term length of what a session is sent; twice what may wait for a client that does not keep up. */

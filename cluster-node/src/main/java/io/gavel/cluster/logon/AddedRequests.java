@@ -5,7 +5,6 @@ import io.aeron.archive.codecs.ListRecordingsForUriRequestDecoder;
 import io.aeron.archive.codecs.MessageHeaderDecoder;
 import io.aeron.archive.codecs.ReplayRequestDecoder;
 import io.aeron.archive.codecs.StartPositionRequestDecoder;
-import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ConsumerCalls;
 import io.gavel.venue.EventStream;
 import org.agrona.DirectBuffer;
@@ -46,28 +45,25 @@ final class AddedRequests
     {
         return switch (header.wrap(request, 0).templateId())
         {
-            case ListRecordingsForUriRequestDecoder.TEMPLATE_ID -> takeConsumerCall(request, caller, isOperator);
+            case ListRecordingsForUriRequestDecoder.TEMPLATE_ID -> takeConsumerCall(request, isOperator);
             case StartPositionRequestDecoder.TEMPLATE_ID -> takeStart(request);
             case ReplayRequestDecoder.TEMPLATE_ID -> takeReplay(request);
             default -> false;
         };
     }
 
-    private boolean takeConsumerCall(final DirectBuffer request, final ArchiveCaller caller, final boolean isOperator)
+    private boolean takeConsumerCall(final DirectBuffer request, final boolean isOperator)
     {
         if (ConsumerCalls.STREAM_ID != search.wrapAndApplyHeader(request, 0, header).streamId())
         {
             return false;
         }
         long code = ArchiveException.UNAUTHORISED_ACTION;
-        String answer = "a named consumer must log on: set " + ArchiveCredentials.FOLLOWER_KEY_VARIABLE;
+        String answer;
         try
         {
-            if (ArchiveCaller.Kind.OLD != caller.kind)
-            {
-                answer = additions.onConsumerCall(search.channel(), isOperator);
-                code = ConsumerCalls.ANSWER_CODE;
-            }
+            answer = additions.onConsumerCall(search.channel(), isOperator);
+            code = ConsumerCalls.ANSWER_CODE;
         }
         catch (final IllegalArgumentException e)
         {

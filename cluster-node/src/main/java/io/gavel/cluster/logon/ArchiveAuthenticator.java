@@ -44,15 +44,15 @@ final class ArchiveAuthenticator implements Authenticator
     private final FailedLogons failures = new FailedLogons();
     private final Map<String, List<ArchiveCredentials>> keys;
     private final CredentialDirectory directory;
-    private final Strictness strictness;
+    private final CallerNotes notes;
     private Image connecting;
     private String connectingInfo = "";
     private long tendedMs;
 
-    ArchiveAuthenticator(final CredentialDirectory directory, final Strictness strictness)
+    ArchiveAuthenticator(final CredentialDirectory directory, final CallerNotes notes)
     {
         this.directory = directory;
-        this.strictness = strictness;
+        this.notes = notes;
         keys = Map.of(ArchiveCredentials.NODE, directory.nodeKeys().acceptedCredentials(),
             ArchiveCredentials.FOLLOWER, directory.followerKeys().accepted());
     }
@@ -79,7 +79,7 @@ final class ArchiveAuthenticator implements Authenticator
         return callers.get(sessionId);
     }
 
-    /** Asked for each request, as passwords, roles and strictness change while a session lasts. */
+    /** Asked for each request, as passwords and roles change while a session lasts. */
     Access access(final ArchiveCaller caller)
     {
         return switch (null == caller ? Kind.STRANGER : caller.kind)
@@ -87,7 +87,6 @@ final class ArchiveAuthenticator implements Authenticator
             case NODE -> Access.ALL;
             case FOLLOWER -> Access.FOLLOW;
             case PARTICIPANT -> accessOfParticipant(caller);
-            case OLD -> strictness.isStrict() ? Access.NONE : Access.ALL;
             case STRANGER -> Access.NONE;
         };
     }
@@ -109,12 +108,12 @@ final class ArchiveAuthenticator implements Authenticator
         return Role.RISK_OFFICER == role || Role.GATEWAY == role ? Access.FOLLOW : Access.NONE;
     }
 
-    /** Forgets the callers that are gone, unless their replays go on, and notes the old ones that stay. */
+    /** Forgets the callers that are gone, unless their replays go on, and notes those of other releases. */
     void tend(final Set<Long> replayingSessionIds, final long nowMs)
     {
         tendedMs = nowMs;
         // First, as a console reads its events in less time than lies between two calls.
-        callers.values().forEach(this::noteIfOld);
+        callers.values().forEach(this::noteIfOfOtherRelease);
         callers.entrySet().removeIf(
             (entry) -> isGone(entry.getValue(), nowMs) && !replayingSessionIds.contains(entry.getKey()));
     }
@@ -125,17 +124,11 @@ final class ArchiveAuthenticator implements Authenticator
             Kind.STRANGER == caller.kind && nowMs - caller.connectMs > LOGON_MS;
     }
 
-    private void noteIfOld(final ArchiveCaller caller)
+    private void noteIfOfOtherRelease(final ArchiveCaller caller)
     {
-        if (Kind.OLD == caller.kind && !strictness.isStrict())
+        if (caller.isFeed && !caller.isOfThisRelease)
         {
-            strictness.onOldCaller((caller.first.isEmpty() ? "archive caller" : "node with another verifier") +
-                " at " + host(caller));
-            strictness.onOlderServer("a server or node without the venue's key at " + host(caller));
-        }
-        else if (caller.isFeed && !caller.isOfThisRelease)
-        {
-            strictness.onOlderServer("a reader of events of another release at " + host(caller));
+            notes.onOlderServer("a reader of events of another release at " + host(caller));
         }
     }
 
@@ -187,7 +180,7 @@ final class ArchiveAuthenticator implements Authenticator
         }
         else
         {
-            answer(session, caller, caller.first.isEmpty() ? Kind.OLD : Kind.STRANGER);
+            answer(session, caller, Kind.STRANGER);
         }
     }
 
@@ -216,13 +209,13 @@ final class ArchiveAuthenticator implements Authenticator
             final int slot = slot(caller);
             caller.answerMs = nowMs + Math.min(DELAY_MAX_MS, failures.delayMs(slot, nowMs));
             caller.proved = check(caller, response);
-            if (Kind.STRANGER == caller.proved || Kind.OLD == caller.proved)
+            if (Kind.STRANGER == caller.proved)
             {
                 failures.onWrongProof(slot, nowMs);
             }
             if (Kind.STRANGER == caller.proved && ArchiveCredentials.FOLLOWER.equals(caller.first))
             {
-                strictness.onWrongFollowerKey(host(caller));
+                notes.onWrongFollowerKey(host(caller));
             }
         }
     }
@@ -246,12 +239,11 @@ final class ArchiveAuthenticator implements Authenticator
         final byte[] challenge = caller.challenge.getBytes(StandardCharsets.UTF_8);
         final boolean isRight = keys.get(caller.first).stream()
             .anyMatch((key) -> MessageDigest.isEqual(key.onChallenge(challenge), response));
-        if (ArchiveCredentials.NODE.equals(caller.first))
+        if (!isRight)
         {
-            // Before behaviour 2, each node could have a verifier of its own for the same password.
-            return isRight ? Kind.NODE : Kind.OLD;
+            return Kind.STRANGER;
         }
-        return isRight ? Kind.FOLLOWER : Kind.STRANGER;
+        return ArchiveCredentials.NODE.equals(caller.first) ? Kind.NODE : Kind.FOLLOWER;
     }
 
     @Override
@@ -265,7 +257,7 @@ final class ArchiveAuthenticator implements Authenticator
         else if (null != caller.proved && nowMs >= caller.answerMs)
         {
             answer(session, caller, caller.proved);
-            if (Kind.STRANGER != caller.kind && Kind.OLD != caller.kind)
+            if (Kind.STRANGER != caller.kind)
             {
                 failures.onRightProof(slot(caller));
             }
@@ -274,14 +266,14 @@ final class ArchiveAuthenticator implements Authenticator
 
     private void answer(final SessionProxy session, final ArchiveCaller caller, final Kind kind)
     {
-        if (Kind.STRANGER == kind || Kind.OLD == kind && strictness.isStrict())
+        if (Kind.STRANGER == kind)
         {
             session.reject();
         }
         else if (session.authenticate(NO_PRINCIPAL))
         {
             caller.kind = kind;
-            noteIfOld(caller);
+            noteIfOfOtherRelease(caller);
         }
     }
 }

@@ -11,8 +11,6 @@ final class ArchiveCaller
     {
         /** Nothing, or nothing yet. */
         STRANGER,
-        /** Nothing, but the venue was not strict. */
-        OLD,
         FOLLOWER,
         PARTICIPANT,
         NODE

@@ -19,12 +19,9 @@ import io.aeron.archive.codecs.MaxRecordedPositionRequestDecoder;
 import io.aeron.archive.codecs.MessageHeaderDecoder;
 import io.aeron.archive.codecs.RecordingPositionRequestDecoder;
 import io.aeron.archive.codecs.ReplayRequestDecoder;
-import io.aeron.archive.codecs.ReplicateRequest2Decoder;
-import io.aeron.archive.codecs.ReplicateRequestDecoder;
 import io.aeron.archive.codecs.StartPositionRequestDecoder;
 import io.aeron.archive.codecs.StopPositionRequestDecoder;
 import io.aeron.archive.codecs.StopReplayRequestDecoder;
-import io.aeron.archive.codecs.TaggedReplicateRequestDecoder;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.exceptions.AeronEvent;
 import io.aeron.logbuffer.Header;
@@ -72,16 +69,13 @@ public final class ArchiveGuard
         StartPositionRequestDecoder.TEMPLATE_ID, StopPositionRequestDecoder.TEMPLATE_ID);
     private static final Set<Integer> FOLLOWED_STREAMS =
         Set.of(EventStream.STREAM_ID, ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT);
-    // The node would prove its key to the address that these name.
-    private static final Set<Integer> REPLICATIONS = Set.of(ReplicateRequestDecoder.TEMPLATE_ID,
-        ReplicateRequest2Decoder.TEMPLATE_ID, TaggedReplicateRequestDecoder.TEMPLATE_ID);
     // It goes into the label of a counter. Where that is too long, Aeron leaves a publication open for ever.
     private static final int CLIENT_INFO_MAX = 200;
 
     private final MessageHeaderDecoder message = new MessageHeaderDecoder();
     private final UnsafeBuffer request = new UnsafeBuffer(0, 0);
     private final ArchiveAuthenticator authenticator;
-    private final Strictness strictness;
+    private final CallerNotes notes;
     private final EpochClock clock;
     private final ErrorHandler errors;
     private final int feedsMax;
@@ -92,10 +86,10 @@ public final class ArchiveGuard
     private boolean isAuthorised;
     private long tendMs;
 
-    private ArchiveGuard(final ArchiveAuthenticator authenticator, final Strictness strictness,
+    private ArchiveGuard(final ArchiveAuthenticator authenticator, final CallerNotes notes,
         final Archive.Context context, final int feedsMax)
     {
-        this.strictness = strictness;
+        this.notes = notes;
         this.authenticator = authenticator;
         this.feedsMax = feedsMax;
         driverDirectory = new File(context.aeronDirectoryName());
@@ -112,10 +106,10 @@ public final class ArchiveGuard
      * @return what the conductor must run in each cycle.
      */
     public static Runnable install(final Archive.Context context, final CredentialDirectory directory,
-        final Strictness strictness, final int feedsMax, final ArchiveAdditions additions)
+        final CallerNotes notes, final int feedsMax, final ArchiveAdditions additions)
     {
         final ArchiveGuard guard =
-            new ArchiveGuard(new ArchiveAuthenticator(directory, strictness), strictness, context, feedsMax);
+            new ArchiveGuard(new ArchiveAuthenticator(directory, notes), notes, context, feedsMax);
         context.authenticatorSupplier(() -> guard.authenticator)
             .maxConcurrentReplays(context.maxConcurrentReplays() + feedsMax)
             .authorisationServiceSupplier(() -> (protocolId, actionId, type, principal) -> guard.isAuthorised)
@@ -126,7 +120,7 @@ public final class ArchiveGuard
             .threadFactory((runner) ->
             {
                 guard.archive = new ArchiveInternals(((AgentRunner)runner).agent(),
-                    new WholeMessages(AeronMessages.ARCHIVE_REQUESTS, guard::onRequest, strictness::onRefusedFrame));
+                    new WholeMessages(AeronMessages.ARCHIVE_REQUESTS, guard::onRequest, notes::onRefusedFrame));
                 guard.added = null == additions ? null : new AddedRequests(additions, guard.archive);
                 return new Thread(runner);
             });
@@ -167,7 +161,7 @@ public final class ArchiveGuard
         }
         catch (final Refusal e)
         {
-            strictness.onRefusedFrame();
+            notes.onRefusedFrame();
             errors.onError(new AeronEvent(
                 "dropped a request to the archive from " + image.sourceIdentity() + ": " + e.getMessage()));
             return;
@@ -265,9 +259,7 @@ public final class ArchiveGuard
         }
         caller.isClosed |= CloseSessionRequestDecoder.TEMPLATE_ID == templateId;
         final Access access = authenticator.access(caller);
-        final boolean isForbidden = ArchiveCaller.Kind.OLD == caller.kind && REPLICATIONS.contains(templateId);
-        isAuthorised = Access.ALL == access && !isForbidden ||
-            Access.FOLLOW == access && isFollowing(templateId, sessionId);
+        isAuthorised = Access.ALL == access || Access.FOLLOW == access && isFollowing(templateId, sessionId);
     }
 
     private boolean isFollowing(final int templateId, final long sessionId)

@@ -36,7 +36,7 @@ public final class ConsensusGuard implements FragmentHandler
      * Guards the consensus port of a module that is about to be launched, and bounds the messages of its ingress. Set
      * no thread factory afterwards.
      */
-    public static void install(final ConsensusModule.Context context, final Strictness strictness)
+    public static void install(final ConsensusModule.Context context, final CallerNotes notes)
     {
         final ThreadFactory threads = Objects.requireNonNullElse(context.threadFactory(), Thread::new);
         // Only here is the module at hand before it reads its first message.
@@ -44,7 +44,7 @@ public final class ConsensusGuard implements FragmentHandler
         {
             try
             {
-                replaceAssemblers(((AgentRunner)runner).agent(), strictness::onRefusedFrame);
+                replaceAssemblers(((AgentRunner)runner).agent(), notes::onRefusedFrame);
             }
             catch (final ReflectiveOperationException e)
             {

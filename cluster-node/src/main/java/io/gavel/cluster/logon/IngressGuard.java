@@ -19,7 +19,6 @@ import io.gavel.cluster.throttle.Budgets;
 import io.gavel.cluster.throttle.Throttle;
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.participant.ParticipantCredential;
-import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.session.CommandBatch;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Throttling;
@@ -73,31 +72,10 @@ public final class IngressGuard implements ControlledFragmentHandler
     private boolean isWatched;
 
     /**
-     * A guard.
+     * A guard that logs an envelope's orders as a {@link CommandBatch}. It never waits for more.
      *
      * @param ledTermId the leadership term while this node leads; else -1.
-     */
-    public IngressGuard(
-        final ControlledFragmentHandler module, final VenueAuthenticator logons, final LongSupplier ledTermId)
-    {
-        this(module, logons, ledTermId, () -> null);
-    }
-
-    /**
-     * A guard that also logs what its node has to say.
-     *
-     * @param notices gives each {@link NodeNotice} once, and else null.
-     */
-    public IngressGuard(
-        final ControlledFragmentHandler module, final VenueAuthenticator logons, final LongSupplier ledTermId,
-        final Supplier<DirectBuffer> notices)
-    {
-        this(module, logons, ledTermId, notices, () -> Behaviour.FIRST);
-    }
-
-    /**
-     * A guard that also logs an envelope's orders as a {@link CommandBatch}. It never waits for more.
-     *
+     * @param notices   gives each {@link NodeNotice} once, and else null.
      * @param behaviour a version that the log has activated; it may lag.
      */
     public IngressGuard(
@@ -181,10 +159,6 @@ public final class IngressGuard implements ControlledFragmentHandler
         {
             case Envelope.MESSAGES, Envelope.CLOSE -> onEnvelope(templateId, length, frame);
             case AdminRequestDecoder.TEMPLATE_ID -> onProof(length, frame);
-            case SessionMessageHeaderDecoder.TEMPLATE_ID -> length < AeronCluster.SESSION_HEADER_LENGTH ?
-                refuse() : onPlain(templateId, length, frame);
-            case SessionKeepAliveDecoder.TEMPLATE_ID, SessionCloseRequestDecoder.TEMPLATE_ID ->
-                onPlain(templateId, length, frame);
             default -> refuse();
         };
     }
@@ -213,7 +187,7 @@ public final class IngressGuard implements ControlledFragmentHandler
     private Action onEnvelope(final int templateId, final int length, final Header frame)
     {
         final Sender sender = logons.senders().get(sessionId, termId);
-        if (null == sender || null == sender.envelope)
+        if (null == sender)
         {
             return refuse();
         }
@@ -242,8 +216,8 @@ public final class IngressGuard implements ControlledFragmentHandler
 
     private Action handOnMessages(final Sender sender, final int from, final int end, final Header frame)
     {
-        final boolean mayBatch = !sender.mayOnlyAsk && behaviour.getAsInt() >= Behaviour.SEVENTH;
-        isWatched = !throttle.isIdle() && behaviour.getAsInt() >= Feature.THROTTLING.behaviour() &&
+        final boolean mayBatch = !sender.mayOnlyAsk && !Feature.mustActivate(behaviour.getAsInt());
+        isWatched = !throttle.isIdle() && Feature.THROTTLING.isIn(behaviour.getAsInt()) &&
             throttle.watches(termId, sessionId, sender.participantId, logons.isGateway(sender.participantId));
         int at = from;
         while (at < end)
@@ -359,37 +333,10 @@ public final class IngressGuard implements ControlledFragmentHandler
         }
         final Sender known = logons.senders().get(sessionId, termId);
         // A proof that comes again must not set the counter back.
-        if (null == known || null == known.envelope)
+        if (null == known)
         {
             logons.senders().put(sessionId, new Sender(credential.participantId(), termId,
-                ScramSha256.sessionKey(clientKey, authMessage), imageId(frame), false));
-        }
-        return module.onFragment(copy, 0, length, frame);
-    }
-
-    // A client of release 113992e2 proves nothing. Its frames must at least come by one image in each term.
-    private Action onPlain(final int templateId, final int length, final Header frame)
-    {
-        if (logons.strictness().isStrict())
-        {
-            return refuse();
-        }
-        Sender sender = logons.senders().get(sessionId, termId);
-        final ParticipantCredential credential = null == sender ? logons.credentialOf(sessionId) : null;
-        if (null != credential)
-        {
-            sender = logons.senders().put(
-                sessionId, new Sender(credential.participantId(), termId, null, imageId(frame), false));
-        }
-        if (null == sender || null != sender.envelope || sender.imageId != imageId(frame) || isLeadersOwn(
-            copy, AeronCluster.SESSION_HEADER_LENGTH, length - AeronCluster.SESSION_HEADER_LENGTH))
-        {
-            return refuse();
-        }
-        logNotice(frame);
-        if (SessionKeepAliveDecoder.TEMPLATE_ID == templateId)
-        {
-            logons.onOldSession(sender.participantId);
+                ScramSha256.sessionKey(clientKey, authMessage), false));
         }
         return module.onFragment(copy, 0, length, frame);
     }
@@ -408,7 +355,7 @@ public final class IngressGuard implements ControlledFragmentHandler
 
     private Action refuse()
     {
-        logons.strictness().onRefusedFrame();
+        logons.notes().onRefusedFrame();
         return Action.CONTINUE;
     }
 }

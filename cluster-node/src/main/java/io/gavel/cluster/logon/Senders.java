@@ -19,27 +19,23 @@ final class Senders
     private final OpenSessions sessions;
     private int sweepAt = SWEEP_MIN;
 
-    /** A session's sender. One with an envelope proves each frame. One without is known by its image alone. */
+    /** A session's sender, which proves each frame by its envelope. */
     static final class Sender
     {
         final int participantId;
         final long leadershipTermId;
         final Envelope envelope;
-        final long imageId;
         final boolean mayOnlyAsk;
         // Of the last envelope that was opened.
         long counter;
         // Where that envelope goes on, as the log had no room for all of it; else 0.
         int resumeAt;
 
-        Sender(
-            final int participantId, final long leadershipTermId, final byte[] key, final long imageId,
-            final boolean mayOnlyAsk)
+        Sender(final int participantId, final long leadershipTermId, final byte[] key, final boolean mayOnlyAsk)
         {
             this.participantId = participantId;
             this.leadershipTermId = leadershipTermId;
-            envelope = null == key ? null : new Envelope(key);
-            this.imageId = imageId;
+            envelope = new Envelope(key);
             this.mayOnlyAsk = mayOnlyAsk;
         }
     }
@@ -56,7 +52,7 @@ final class Senders
         return null != sender && leadershipTermId == sender.leadershipTermId ? sender : null;
     }
 
-    Sender put(final long sessionId, final Sender sender)
+    void put(final long sessionId, final Sender sender)
     {
         if (bySession.size() >= sweepAt)
         {
@@ -64,6 +60,5 @@ final class Senders
             sweepAt = SWEEP_MIN + 2 * bySession.size();
         }
         bySession.put(sessionId, sender);
-        return sender;
     }
 }

@@ -53,7 +53,7 @@ public final class VenueAuthenticator implements Authenticator
     private final CredentialDirectory directory;
     private final FailedLogons failedLogons;
     private final OpenSessions sessions;
-    private final Strictness strictness;
+    private final CallerNotes notes;
     private final Senders senders;
     private final long timeoutMs;
     // Where the request that is being handled came from, and in which term.
@@ -105,10 +105,10 @@ public final class VenueAuthenticator implements Authenticator
         final CredentialDirectory directory,
         final FailedLogons failedLogons,
         final OpenSessions sessions,
-        final Strictness strictness,
+        final CallerNotes notes,
         final long timeoutMs)
     {
-        this.strictness = strictness;
+        this.notes = notes;
         senders = new Senders(sessions);
         this.directory = directory;
         this.failedLogons = failedLogons;
@@ -135,9 +135,9 @@ public final class VenueAuthenticator implements Authenticator
         return senders;
     }
 
-    Strictness strictness()
+    CallerNotes notes()
     {
-        return strictness;
+        return notes;
     }
 
     /** Null where the session is not open, or its participant may not log on any more. */
@@ -149,15 +149,6 @@ public final class VenueAuthenticator implements Authenticator
     boolean isGateway(final int participantId)
     {
         return Role.GATEWAY == directory.roleOf(participantId);
-    }
-
-    void onOldSession(final int participantId)
-    {
-        final ParticipantCredential credential = directory.find(participantId);
-        if (null != credential)
-        {
-            strictness.onOldCaller(credential.name());
-        }
     }
 
     @Override
@@ -318,14 +309,9 @@ public final class VenueAuthenticator implements Authenticator
     {
         final int participantId = logon.credential.participantId();
         final boolean isOfIngress = Senders.NO_IMAGE != logon.imageId;
-        final boolean isOld = isOfIngress && null == logon.sessionKey;
-        if (null != logon.principal && isOld)
-        {
-            onOldSession(participantId);
-        }
+        final boolean provesNoFrames = isOfIngress && null == logon.sessionKey;
         // The password may have changed, or its owner been disabled, since the challenge.
-        if (null == logon.principal || null == directory.refreshed(participantId, logon.secret) ||
-            isOld && strictness.isStrict())
+        if (null == logon.principal || null == directory.refreshed(participantId, logon.secret) || provesNoFrames)
         {
             reject(sessionProxy, participantId >= 0 ? logon.credential.name() : null);
         }
@@ -344,7 +330,7 @@ public final class VenueAuthenticator implements Authenticator
             if (isOfIngress)
             {
                 senders.put(sessionProxy.sessionId(), new Senders.Sender(
-                    participantId, logon.leadershipTermId, logon.sessionKey, logon.imageId, logon.isRelayed));
+                    participantId, logon.leadershipTermId, logon.sessionKey, logon.isRelayed));
             }
             failedLogons.onRightProof(logon.slot);
             logons.remove(sessionProxy.sessionId());

@@ -36,17 +36,15 @@ public final class FundingFigures
         ages.look(custody.payments());
         holds = 0 == venue.accounts().debtors().holds.count() ? "" : holds(venue);
         hasOlderPayments =
-            !venue.behaviour().has(Feature.FORGOTTEN_PAYMENTS) && new Forgetting(venue).hasOlderPayments();
+            !Feature.FORGOTTEN_PAYMENTS.isIn(venue.behaviour().version()) && new Forgetting(venue).hasOlderPayments();
         // An asset begins to wait only with a new epoch, or when a shard brings its lost terms back.
         if (0 == venue.shards().ownId &&
             (epoch != epochSeen || custody.assetCount() != assetsSeen || !unreconciled.isEmpty()))
         {
             epochSeen = epoch;
             assetsSeen = custody.assetCount();
-            final boolean hasParts = venue.behaviour().has(Feature.OWNED_PAYMENTS);
-            awaitingStaff = symbols(venue, (asset) -> hasParts && asset.payers.awaitsStaff(epoch));
-            awaitingCustodian = symbols(venue,
-                (asset) -> hasParts ? asset.payers.awaitsCustodian(epoch) : asset.reconciledEpoch != epoch);
+            awaitingStaff = symbols(venue, (asset) -> asset.payers.awaitsStaff(epoch));
+            awaitingCustodian = symbols(venue, (asset) -> asset.payers.awaitsCustodian(epoch));
             unreconciled = symbols(venue, (asset) -> asset.reconciledEpoch != epoch);
         }
     }

@@ -1,19 +1,15 @@
 package io.gavel.cluster.metrics;
 
 import io.gavel.engine.Venue;
-import io.gavel.engine.account.Destinations;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.Payments;
 import io.gavel.engine.capacity.Reserve;
 import io.gavel.engine.id.Ids;
 import io.gavel.engine.id.Lineage;
-import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.Participant;
-import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.rule.Limits;
 import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
-import io.gavel.venue.Feature;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -78,7 +74,7 @@ public final class TableUse
         add("order_slots", v -> v.pool().allocatedCount() + v.pool().retiredCount(), v -> v.pool().slotsMax());
         add("watched_orders_of_an_instrument",
             new Largest(v -> v.instruments().count(), (v, i) -> v.instruments().at(i + 1).trading().watched().count()),
-            until(Feature.RESERVED_EXITS, Limits.WATCHED_MAX));
+            v -> 0);
         add(Table.ASSETS, v -> v.assets().count(), v -> Limits.ASSETS_MAX);
         add(Table.INSTRUMENTS, v -> v.instruments().count(), v -> Limits.INSTRUMENTS_MAX);
         add(Table.CORPORATE_ACTIONS, v -> v.assets().actionLog().count(), v -> Limits.CORPORATE_ACTIONS_MAX);
@@ -90,7 +86,7 @@ public final class TableUse
     {
         add(Table.PARTICIPANTS, v -> v.participants().count(), Venue::participantsMax);
         add(Table.ACCOUNTS, v -> v.accounts().count(), Venue::accountsMax);
-        add(Table.API_KEYS, v -> v.participants().apiKeys().count(), until(Feature.KEY_ROWS, ApiKeys.KEYS_MAX));
+        add(Table.API_KEYS, v -> v.participants().apiKeys().count(), v -> 0);
         add(Table.ACCOUNT_LIMITS, v -> v.accountLimits().rowCount(), v -> v.accountLimits().rowsMax());
         add(Table.PARTICIPANT_LIMITS, v -> v.participantLimits().rowCount(), v -> v.participantLimits().rowsMax());
         add(Table.ACCOUNT_EXPOSURES, v -> v.accountExposures().rowCount(), v -> v.accountExposures().rowsMax());
@@ -98,8 +94,7 @@ public final class TableUse
             v -> v.participantExposures().rowsMax());
         add(Table.ORDERS_OF_A_PARTICIPANT, fullest(Participant::openOrders),
             v -> Limits.OPEN_ORDERS_PER_PARTICIPANT_MAX);
-        add(Table.CL_ORD_IDS_OF_A_PARTICIPANT, fullest(participant -> participant.clOrdIds().count()),
-            v -> v.behaviour().version() >= Behaviour.FIFTH ? 0 : Limits.CL_ORD_IDS_PER_DAY_MAX);
+        add(Table.CL_ORD_IDS_OF_A_PARTICIPANT, fullest(participant -> participant.clOrdIds().count()), v -> 0);
     }
 
     private void addMoney()
@@ -110,14 +105,10 @@ public final class TableUse
         add("minor_units_of_an_asset",
             new Largest(v -> v.assets().count(), (v, i) -> v.accounts().balances().total(v.assets().ids().id(i + 1))),
             v -> Ledger.TOTAL_MAX);
-        add(Table.PAYMENTS, v -> v.custody().payments().count(),
-            v -> v.behaviour().has(Feature.FORGOTTEN_PAYMENTS) ?
-                Payments.ROWS_MAX - Payments.RESERVED_ROWS : Payments.PAYMENTS_MAX);
+        add(Table.PAYMENTS, v -> v.custody().payments().count(), v -> Payments.ROWS_MAX - Payments.RESERVED_ROWS);
         add("payments_that_hold_back", v -> v.accounts().debtors().holds.count(), v -> Limits.HOLDS_MAX);
-        add(Table.DESTINATIONS, v -> v.custody().destinations().count(),
-            until(Feature.FORGOTTEN_PAYMENTS, Destinations.DESTINATIONS_MAX));
-        add(Table.FUNDING_DAYS, v -> v.custody().days().rowCount(),
-            until(Feature.FORGOTTEN_PAYMENTS, Ledger.ROWS_MAX / 2));
+        add(Table.DESTINATIONS, v -> v.custody().destinations().count(), v -> 0);
+        add(Table.FUNDING_DAYS, v -> v.custody().days().rowCount(), v -> 0);
     }
 
     private void addIds()
@@ -132,11 +123,6 @@ public final class TableUse
         add("participant_ids", v -> Math.max(v.lineage().firstId(), v.participants().ids().next()),
             v -> Integer.MAX_VALUE - Ids.BLOCK);
         add("event_ids", v -> v.lineage().events().id(v.eventSeq()), v -> EXACT_ID_MAX);
-    }
-
-    private static ToLongFunction<Venue> until(final Feature feature, final long max)
-    {
-        return venue -> venue.behaviour().has(feature) ? 0 : max;
     }
 
     private static ToLongFunction<Venue> fullest(final ToLongFunction<Participant> rows)

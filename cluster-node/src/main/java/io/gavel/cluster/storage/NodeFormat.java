@@ -24,7 +24,6 @@ public final class NodeFormat
     private final VersionFile mark;
     private final VersionFile origin;
     private final VersionFile openOrigin;
-    private final VersionFile catchingUp;
     private int markedBehaviour;
 
     /** For a build that executes rules up to a version. */
@@ -34,7 +33,6 @@ public final class NodeFormat
         mark = new VersionFile(STORE, dir.resolve("format"), SchemaVersion.numberOf(behaviourVersionMax));
         origin = new VersionFile("mark of a new venue", dir.resolve("new-venue"), 1);
         openOrigin = new VersionFile("mark of an open origin", dir.resolve("origin-open"), 1);
-        catchingUp = new VersionFile("mark of a node that began blank", dir.resolve("catching-up"), 1);
     }
 
     /**
@@ -114,24 +112,6 @@ public final class NodeFormat
     public void closeOrigin()
     {
         delete(openOrigin);
-    }
-
-    /** Notes that the node starts without a log. Until it has caught up, its files say nothing of its venue's rules. */
-    public void markCatchingUp()
-    {
-        write(catchingUp);
-    }
-
-    /** Whether the node began blank, and has not caught up with its venue since. */
-    public boolean isCatchingUp()
-    {
-        return Files.exists(catchingUp.file());
-    }
-
-    /** Notes that the node has executed all that its venue had committed. */
-    public void markCaughtUp()
-    {
-        delete(catchingUp);
     }
 
     private static void delete(final VersionFile note)

@@ -3,7 +3,6 @@ package io.gavel.cluster.upgrade;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.ClusterException;
 import io.aeron.logbuffer.Header;
-import io.gavel.engine.rule.Behaviour;
 import io.gavel.proof.PasswordLogon;
 import io.gavel.proof.ProvedSession;
 import io.gavel.schema.ActivateBehaviourEncoder;
@@ -15,7 +14,6 @@ import io.gavel.schema.ReportBatchDecoder;
 import io.gavel.schema.ResumeAckDecoder;
 import io.gavel.schema.ResumeEncoder;
 import io.gavel.schema.SetLeaseEncoder;
-import io.gavel.schema.SetStrictEncoder;
 import io.gavel.venue.Feature;
 import io.gavel.venue.PackedEvents;
 import io.gavel.venue.SchemaVersion;
@@ -71,11 +69,6 @@ public final class Activation implements AutoCloseable
             {
                 send(new SetLeaseEncoder().wrapAndApplyHeader(buffer, 0, headerEncoder).clientSeq(clientSeq)
                     .durationNs(ShardMap.DEFAULT_LEASE.toNanos()).why(WHY));
-            }
-            if (newest == next && next > Behaviour.SECOND)
-            {
-                send(new SetStrictEncoder().wrapAndApplyHeader(buffer, 0, headerEncoder).clientSeq(clientSeq)
-                    .strict((short)1).why(WHY));
             }
             send(new ActivateBehaviourEncoder().wrapAndApplyHeader(buffer, 0, headerEncoder).clientSeq(clientSeq)
                 .behaviourVersion(next).knownUpTo(newest).why(WHY));

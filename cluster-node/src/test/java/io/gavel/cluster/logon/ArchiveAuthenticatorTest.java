@@ -119,7 +119,7 @@ class ArchiveAuthenticatorTest
     private static List<String> answers(
         final CredentialDirectory node, final byte[] first, final UnaryOperator<byte[]> response)
     {
-        final ArchiveAuthenticator authenticator = new ArchiveAuthenticator(node, new Strictness(true, () -> 0));
+        final ArchiveAuthenticator authenticator = new ArchiveAuthenticator(node, new CallerNotes(() -> 0));
         final Session session = new Session(1, new ArrayList<>());
         authenticator.onConnectRequest(1, first, 0);
         authenticator.onRemoteSession(session, authenticator.caller(1));

@@ -9,12 +9,12 @@ import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
 import io.aeron.cluster.codecs.SessionKeepAliveEncoder;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.gavel.engine.capacity.NodeNotice;
-import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.session.CommandBatch;
 import io.gavel.mutation.MutationCheck;
 import io.gavel.proof.Envelope;
 import io.gavel.proof.IngressPublisher;
 import io.gavel.proof.SessionKeys;
+import io.gavel.venue.Feature;
 import io.gavel.venue.IpcStreams;
 import io.gavel.venue.ScramSha256;
 import org.agrona.DirectBuffer;
@@ -44,10 +44,10 @@ class IngressGuardTest
     private int behaviour;
     private int entries;
     private final Random random = new Random(1);
-    private final Strictness strictness = new Strictness(true, () -> 0);
+    private final CallerNotes notes = new CallerNotes(() -> 0);
     private final VenueAuthenticator logons = new VenueAuthenticator(
         new CredentialDirectory(ScramSha256.verifier("secret".toCharArray(), new byte[16], 4096)), new FailedLogons(),
-        new OpenSessions(8, 8, 10_000), strictness, 10_000);
+        new OpenSessions(8, 8, 10_000), notes, 10_000);
     private final List<String> logged = new ArrayList<>();
     private final List<DirectBuffer> frames = new ArrayList<>();
     private final IngressPublisher publisher = new IngressPublisher((frame, offset, length) ->
@@ -70,7 +70,7 @@ class IngressGuardTest
 
     IngressGuardTest()
     {
-        logons.senders().put(SESSION, new Senders.Sender(0, TERM, new byte[32], 0, false));
+        logons.senders().put(SESSION, new Senders.Sender(0, TERM, new byte[32], false));
     }
 
     @Test
@@ -87,11 +87,11 @@ class IngressGuardTest
         }
 
         assertEquals(sent, logged);
-        assertEquals(frames.size(), strictness.refusedFrames());
+        assertEquals(frames.size(), notes.refusedFrames());
     }
 
     @ParameterizedTest
-    @ValueSource(ints = { Behaviour.SIXTH, Behaviour.SEVENTH })
+    @ValueSource(ints = { Feature.LAST_RELEASED - 1, Feature.LAST_RELEASED })
     void shouldLogOrdersThatCameTogetherAsBatchesOnceTheRulesHaveThem(final int version)
     {
         behaviour = version;
@@ -102,13 +102,13 @@ class IngressGuardTest
         frames.forEach(this::deliver);
 
         assertEquals(sent, logged);
-        assertTrue(Behaviour.SIXTH == version ? 2_000 == entries : entries < 200, entries + " entries");
+        assertTrue(Feature.mustActivate(version) ? 2_000 == entries : entries < 200, entries + " entries");
     }
 
     @Test
     void shouldHandOnNoBatchOfAClient()
     {
-        behaviour = Behaviour.SEVENTH;
+        behaviour = Feature.LAST_RELEASED;
         final CommandBatch.Builder batch = new CommandBatch.Builder(0);
         offer(CANCEL);
         assertTrue(publisher.offer(batch.buffer(), 0, batch.length()));
@@ -116,7 +116,7 @@ class IngressGuardTest
         deliver(frames.get(0));
 
         assertEquals(List.of(CANCEL), logged);
-        assertEquals(1, strictness.refusedFrames());
+        assertEquals(1, notes.refusedFrames());
     }
 
     @Test
@@ -127,7 +127,7 @@ class IngressGuardTest
         publisher.flush();
         deliver(frames.get(0));
         assertEquals(List.of(), logged);
-        assertEquals(1, strictness.refusedFrames());
+        assertEquals(1, notes.refusedFrames());
     }
 
     @Test

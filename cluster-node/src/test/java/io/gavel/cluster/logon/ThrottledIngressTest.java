@@ -41,10 +41,10 @@ class ThrottledIngressTest
 
     private final Random random = new Random(1);
     private final Budgets budgets = new Budgets();
-    private final Strictness strictness = new Strictness(true, () -> 0);
+    private final CallerNotes notes = new CallerNotes(() -> 0);
     private final VenueAuthenticator logons = new VenueAuthenticator(
         new CredentialDirectory(ScramSha256.verifier("secret".toCharArray(), new byte[16], 4096)), new FailedLogons(),
-        new OpenSessions(8, 8, 10_000), strictness, 10_000);
+        new OpenSessions(8, 8, 10_000), notes, 10_000);
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[256]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final IngressPublisher publisher =
@@ -63,7 +63,7 @@ class ThrottledIngressTest
 
     ThrottledIngressTest()
     {
-        logons.senders().put(SESSION, new Senders.Sender(MEMBER, TERM, new byte[32], 0, false));
+        logons.senders().put(SESSION, new Senders.Sender(MEMBER, TERM, new byte[32], false));
         for (int i = 0; i < 10_000; i++)
         {
             budgets.onUselessMessage(MEMBER, MessageGroup.ORDERS, 0);
@@ -150,7 +150,7 @@ class ThrottledIngressTest
         passMs(1);
 
         assertEquals(0, entries);
-        assertEquals(1, strictness.refusedFrames());
+        assertEquals(1, notes.refusedFrames());
     }
 
     private void offerOrder(final long seq)

@@ -30,7 +30,7 @@ class VenueAuthenticatorTest
     private final FailedLogons failed = new FailedLogons();
     private final OpenSessions sessions = new OpenSessions(40, 4, 10_000);
     private final VenueAuthenticator authenticator =
-        new VenueAuthenticator(directory, failed, sessions, new Strictness(true, () -> 0), 10_000);
+        new VenueAuthenticator(directory, failed, sessions, new CallerNotes(() -> 0), 10_000);
     private long nextSessionId = 1;
     private long nowMs = 1_700_000_000_000L;
 
@@ -188,7 +188,7 @@ class VenueAuthenticatorTest
     private String saltOfNobody(final CredentialDirectory ofNode)
     {
         final VenueAuthenticator node =
-            new VenueAuthenticator(ofNode, failed, sessions, new Strictness(true, () -> 0), 10_000);
+            new VenueAuthenticator(ofNode, failed, sessions, new CallerNotes(() -> 0), 10_000);
         final Attempt attempt = new Attempt(1);
         node.onConnectRequest(1, "n=nobody,r=a".getBytes(StandardCharsets.UTF_8), nowMs);
         node.onConnectedSession(attempt, nowMs);

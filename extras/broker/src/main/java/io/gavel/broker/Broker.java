@@ -67,7 +67,7 @@ public final class Broker implements AutoCloseable
 
     /**
      * The same, with the parties of the orders at some venues, by their names. The broker adds each order's client:
-     * {@link BrokerSettings#CLIENT_CODE_BASE} plus its customer's id. A venue before behaviour 20 gets none.
+     * {@link BrokerSettings#CLIENT_CODE_BASE} plus its customer's id.
      */
     public static Broker start(final BrokerSettings settings, final Map<String, OrderParties> parties)
     {

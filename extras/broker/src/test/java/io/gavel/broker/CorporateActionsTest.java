@@ -16,8 +16,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -60,14 +58,9 @@ class CorporateActionsTest
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = { true, false })
-    void shouldPassEachOnOnceAndLeaveTheRoundingToTheHouse(final boolean hasLog)
+    @Test
+    void shouldPassEachOnOnceAndLeaveTheRoundingToTheHouse()
     {
-        if (!hasLog)
-        {
-            useBehaviour7();
-        }
         firm.withGateway();
         start();
         final Order order = firm.rest(alice, Firm.limit(Side.SELL, 999, "500"));
@@ -147,39 +140,13 @@ class CorporateActionsTest
     }
 
     @Test
-    void shouldBookTheStaffsNoticeOnceForThoseWhoHeldTheSharesThen()
-    {
-        useBehaviour7();
-        start();
-        dividend(firm, "2");
-        Firm.until(() -> firm.incidents().contains("book its notice"));
-        final long execId = firm.broker.entries(Balance.SUSPENSE, Long.MAX_VALUE, 1).get(0).execId();
-        firm.rest(bob, Firm.limit(Side.BUY, 9, "100"));
-        firm.await(firm.place(alice, Firm.limit(Side.SELL, 9, "100")), Order.Status.FILLED);
-        final Notice notice = new Notice("AAPL", 1, 1, Firm.number("2"), "USD");
-
-        Firm.refused(RefusedException.Code.NOT_FOUND, firm.broker.bookNotice(Firm.HOME, execId - 1, notice));
-        assertEquals("these terms would have brought the firm 20000 USD, but event " + execId + " brought 2000",
-            Firm.refused(RefusedException.Code.INVALID, firm.broker.bookNotice(Firm.HOME, execId,
-            new Notice("AAPL", 1, 1, Firm.number("20"), "USD"))).getMessage());
-        firm.broker.bookNotice(Firm.HOME, execId, notice).join();
-        firm.broker.bookNotice(Firm.HOME, execId, notice).join();
-        Firm.refused(RefusedException.Code.CONFLICT,
-            firm.broker.bookNotice(Firm.HOME, execId, new Notice("AAPL", 1, 1, BigDecimal.TEN, "USD")));
-
-        assertEquals("AAPL 10, USD 499101.7003", firm.balances(bob));
-        assertEquals("", firm.balances(Balance.HOUSE) + firm.balances(Balance.SUSPENSE));
-    }
-
-    @Test
     void shouldSplitOnceByTheNoticesForTwoVenuesWithoutGateways(@TempDir final Path unused)
     {
-        useBehaviour7();
-        try (Firm second = Firm.atBehaviour7(Firm.sqlite(unused)))
+        try (Firm second = new Firm(Firm.sqlite(unused), Sandbox.start(Sandbox.START, 1)))
         {
             firm.otherVenues.add(second.venue("AWAY"));
             start();
-            firm.broker.close();
+            stopAsAnOldBroker();
             split(firm, 1, 10);
             split(second, 1, 10);
             firm.start();
@@ -241,9 +208,8 @@ class CorporateActionsTest
     @Test
     void shouldPayNoDividendOnSharesWhoseSplitIsNotBookedYet()
     {
-        useBehaviour7();
         start();
-        firm.broker.close();
+        stopAsAnOldBroker();
         try (Database database = new Database(firm.settings().database(), UnaryOperator.identity()))
         {
             database.write(tables ->
@@ -274,16 +240,14 @@ class CorporateActionsTest
     }
 
     @Test
-    void shouldPassEachOnOnceWhileTheVenueBeginsItsLog()
+    void shouldPassEachOnOnceWhileTheBooksBeginToFollowTheLog()
     {
-        useBehaviour7();
         firm.withGateway();
         start();
         dividend(firm, "1");
         firm.awaitBalances(bob, "AAPL 1, USD 500001");
-        firm.broker.close();
+        stopAsAnOldBroker();
         split(firm, 2, 1);
-        Firm.accepted(firm.sandbox.operator().activateBehaviour(8, 8));
         dividend(firm, "3");
         firm.start();
         firm.awaitBalances(bob, "AAPL 2, USD 500007");
@@ -296,10 +260,19 @@ class CorporateActionsTest
         assertEquals("", firm.incidents());
     }
 
-    private void useBehaviour7()
+    /** Leaves the books as release 0.2.0 did, which followed no log of actions. */
+    private void stopAsAnOldBroker()
     {
-        firm.close();
-        firm = Firm.atBehaviour7(Firm.sqlite(directory));
+        firm.broker.close();
+        try (Database database = new Database(firm.settings().database(), UnaryOperator.identity()))
+        {
+            database.write(sql ->
+            {
+                final Books books = new Books(sql, firm.settings());
+                firm.settings().venues().forEach(each -> new Custody(books, each.name()).setActionId(Omnibus.NO_LOG));
+                return null;
+            }).join();
+        }
     }
 
     private void rename(final String asset, final String symbol)

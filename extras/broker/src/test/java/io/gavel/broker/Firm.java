@@ -92,12 +92,6 @@ final class Firm implements AutoCloseable
         accepted(sandbox.operator().ledger().setFees(new FeeRates(GavelOperator.NO_PARTICIPANT, 0, 333, 1000, 0)));
     }
 
-    /** At a venue that keeps no log of its corporate actions. */
-    static Firm atBehaviour7(final String database)
-    {
-        return new Firm(database, Sandbox.start(Sandbox.START, 1, 7));
-    }
-
     static String sqlite(final Path directory)
     {
         return "jdbc:sqlite:" + directory.resolve("broker.db");

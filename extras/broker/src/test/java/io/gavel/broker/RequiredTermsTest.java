@@ -17,16 +17,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class RequiredTermsTest
 {
     @Test
-    void shouldNameEachCustomerOnceTheVenueTakesParties(@TempDir final Path directory)
+    void shouldNameEachCustomerToAVenueThatRequiresIt(@TempDir final Path directory)
     {
-        try (Firm firm = new Firm(Firm.sqlite(directory), Sandbox.start(Sandbox.START, 1, 19)))
+        try (Firm firm = new Firm(Firm.sqlite(directory), Sandbox.start(Sandbox.START, 1)))
         {
             firm.parties = Map.of(Firm.HOME, OrderParties.NONE.withCapacity(Capacity.AGENCY));
             firm.start();
             final long customerId = firm.customer("1000", 0);
-            firm.rest(customerId, Firm.limit(Side.BUY, 1, "10"));
 
-            Firm.accepted(firm.sandbox.operator().activateBehaviour(20, 20));
             Firm.accepted(firm.sandbox.operator()
                 .requireTerms(firm.omnibus.client().participantId(), Set.of(Term.CAPACITY, Term.CLIENT)));
             firm.rest(customerId, Firm.limit(Side.BUY, 1, "11"));

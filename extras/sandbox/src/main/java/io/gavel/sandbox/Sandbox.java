@@ -9,6 +9,7 @@ import io.gavel.events.EventSource;
 import io.gavel.events.MemoryEvents;
 import io.gavel.process.Startup;
 import io.gavel.schema.Role;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Listing;
 import org.agrona.CloseHelper;
 
@@ -29,7 +30,6 @@ public final class Sandbox implements AutoCloseable
     /** A Monday, 09:00 in New York. */
     public static final Instant START = Instant.parse("2026-01-05T14:00:00Z");
 
-    private static final int BEHAVIOUR_MIN = 7;
     private static final int SHARDS_MAX = 8;
     // Nothing connects to it: a client's journal wants a venue's name.
     private static final String MEMBERS = "127.0.0.1:20000";
@@ -86,10 +86,11 @@ public final class Sandbox implements AutoCloseable
     /** The same for a venue with an earlier behaviour, from 7 on. Its operator may activate a later one. */
     public static Sandbox start(final Instant time, final long seed, final int behaviour)
     {
-        if (behaviour < BEHAVIOUR_MIN || behaviour > NodeBuild.newestBehaviour())
+        if (Feature.mustActivate(behaviour) || behaviour > NodeBuild.newestBehaviour())
         {
             throw new IllegalArgumentException(
-                "behaviour " + behaviour + ": expected " + BEHAVIOUR_MIN + " to " + NodeBuild.newestBehaviour());
+                "behaviour " + behaviour + ": expected " + Feature.LAST_RELEASED + " to " +
+                NodeBuild.newestBehaviour());
         }
         GavelClient.checkJvm();
         return new Sandbox(time, seed, behaviour, 1);

@@ -13,7 +13,6 @@ import io.gavel.symbols.AssetUses;
 import io.gavel.symbols.Pair;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
-import io.gavel.venue.SchemaVersion;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -193,9 +192,6 @@ final class Setup
     synchronized int system(final String name, final Role role)
     {
         checkName(name);
-        final int needed = SchemaVersion.behaviourOf(SchemaVersion.FUNDING);
-        check(client.behaviourVersion() >= needed,
-            "the role " + role + " needs behaviour " + needed + ", and the sandbox has " + client.behaviourVersion());
         final Participant known = client.directory().participant(name).join().orElse(null);
         if (known == null)
         {

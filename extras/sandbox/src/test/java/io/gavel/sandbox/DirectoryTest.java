@@ -13,8 +13,6 @@ import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -35,11 +33,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 /** The SDK's directory finds the same with the venue's indexes as without them. */
 class DirectoryTest
 {
-    @ParameterizedTest
-    @ValueSource(ints = {17, 18})
-    void shouldFindByIdNameAndPrefix(final int behaviour)
+    @Test
+    void shouldFindByIdNameAndPrefix()
     {
-        try (Sandbox sandbox = Sandbox.start(Sandbox.START, 0, behaviour))
+        try (Sandbox sandbox = Sandbox.start())
         {
             final DirectoryDesk directory = sandbox.operatorClient().directory();
             final List<String> names = IntStream.range(100, 250).mapToObj(i -> (i % 2 == 0 ? "C_" : "c_") + i).toList();
@@ -67,11 +64,10 @@ class DirectoryTest
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {17, 18})
-    void shouldListAnOwnersAccountsAndThoseThatOwe(final int behaviour)
+    @Test
+    void shouldListAnOwnersAccountsAndThoseThatOwe()
     {
-        try (Sandbox sandbox = Sandbox.start(Sandbox.START, 0, behaviour))
+        try (Sandbox sandbox = Sandbox.start())
         {
             final GavelOperator operator = sandbox.operator();
             final DirectoryDesk directory = sandbox.operatorClient().directory();

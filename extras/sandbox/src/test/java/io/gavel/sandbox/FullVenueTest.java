@@ -10,9 +10,9 @@ import io.gavel.schema.KeyKind;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
+import io.gavel.venue.Feature;
 import io.gavel.venue.OrderParties;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
 import java.math.BigDecimal;
 import java.security.GeneralSecurityException;
@@ -31,11 +31,10 @@ class FullVenueTest
 {
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
 
-    @ParameterizedTest
-    @CsvSource({"21, TOO_MANY", "22, NONE"})
-    void shouldTakeWhatLowersItsRisk(final int behaviour, final RejectReason expected) throws GeneralSecurityException
+    @Test
+    void shouldTakeWhatLowersItsRisk() throws GeneralSecurityException
     {
-        try (Sandbox sandbox = Sandbox.start(Sandbox.START, 0, behaviour))
+        try (Sandbox sandbox = Sandbox.start(Sandbox.START, 0, Feature.LAST_RELEASED))
         {
             sandbox.list(Market.of("AAPL"));
             final GavelClient staff = sandbox.operatorClient();
@@ -44,16 +43,15 @@ class FullVenueTest
             final Trader other = sandbox.trader("other");
             final long verifiedId = fill(staff);
 
-            assertEquals(expected,
+            assertEquals(RejectReason.NONE,
                 reason(staff.onboarding().reportIdentityCheck(verifiedId, AccountStatus.PENDING, "check-2")));
-            assertEquals(expected,
+            assertEquals(RejectReason.NONE,
                 reason(staff.operator().requireTerms(other.participantId(), OrderParties.Term.REQUIRABLE)));
             assertEquals(RejectReason.TOO_MANY,
                 reason(bank.reportDeposit("wire-2", other.accountId(), "USD", HUNDRED, PaymentStatus.CREDITED)));
-            assertEquals(expected,
+            assertEquals(RejectReason.NONE,
                 reason(bank.reportDeposit("wire-3", debtor.accountId(), "USD", HUNDRED, PaymentStatus.CREDITED)));
-            assertEquals(RejectReason.NONE == expected ? 0 : 100,
-                staff.account(debtor.accountId()).join().balance("USD").debt().longValue());
+            assertEquals(0, staff.account(debtor.accountId()).join().balance("USD").debt().longValue());
         }
     }
 

@@ -14,7 +14,6 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.OnboardingDesk;
 import io.gavel.client.Payment;
 import io.gavel.client.PaymentPage;
-import io.gavel.client.VersionMismatchException;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.KeyKind;
@@ -35,7 +34,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
 import static io.gavel.client.GavelOperator.NO_PARTICIPANT;
@@ -43,7 +41,6 @@ import static java.math.BigDecimal.ONE;
 import static java.math.BigDecimal.TEN;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -278,18 +275,6 @@ class FundingTest
         assertEquals("the sandbox could not credit 1 AAPL: NOT_PERMITTED",
             refusal(() -> bank.deposit(alice.accountId(), "AAPL", "1")));
         assertEquals(RejectReason.FUNDING_NOT_OFFERED, alice.withdraw("AAPL", "1", "depot-1").rejectReason());
-        try (Sandbox older = Sandbox.start(Sandbox.START, 0, 9))
-        {
-            assertEquals("the role CUSTODIAN needs behaviour 10, and the sandbox has 9",
-                refusal(() -> older.custodian("bank")));
-            for (final Executable call : List.<Executable>of(() -> older.operatorClient().funding().assets().join(),
-                () -> older.trader("bob").withdrawalKeyId(),
-                () -> older.operator().ledger().setFees(new FeeRates(NO_PARTICIPANT, 0, 0, 1, 0, 1)).join()))
-            {
-                assertInstanceOf(
-                    VersionMismatchException.class, assertThrows(CompletionException.class, call).getCause());
-            }
-        }
     }
 
     /** Alice takes ten shares at 100 from a maker. */

@@ -12,7 +12,6 @@ import io.gavel.client.ParticipantTerms;
 import io.gavel.client.RawListener;
 import io.gavel.client.RawReport;
 import io.gavel.client.ReplaceOrder;
-import io.gavel.client.VersionMismatchException;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
@@ -29,15 +28,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 import static io.gavel.sandbox.ShardedVenue.await;
 import static io.gavel.sandbox.ShardedVenue.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 class SdkPartiesTest
 {
@@ -142,25 +138,6 @@ class SdkPartiesTest
             assertEquals(terms, await(alice.client().directory().ownTerms()));
             assertEquals(terms, await(venue.operator.directory().termsOf(id)).orElseThrow());
             assertEquals(List.of(terms), termsAt(venue.shards.get(1)));
-        }
-    }
-
-    @Test
-    void shouldRefuseThemBeforeTheActivation()
-    {
-        try (Sandbox sandbox = Sandbox.start(Sandbox.START, 1, 19))
-        {
-            sandbox.list(Market.of("AAPL"));
-            final Trader alice = sandbox.trader("alice");
-            List.of(alice.place(buy(alice).parties(PARTIES)), sandbox.operator().setLei(1, LEI)).forEach((call) ->
-                assertInstanceOf(
-                VersionMismatchException.class, assertThrows(CompletionException.class, call::join).getCause()));
-            assertEquals(RejectReason.NONE,
-                await(alice.place(buy(alice).displayQuantity(1).parties(OrderParties.NONE))).rejectReason());
-            assertEquals(Map.of(), await(alice.client().openOrderParties()));
-            assertEquals(new ParticipantTerms(alice.participantId(), "alice", "", Set.of()),
-                await(alice.client().directory().ownTerms()));
-            assertEquals(List.of(), termsAt(sandbox));
         }
     }
 

@@ -25,8 +25,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 class TraderPromisesTest
 {
-    private static final int LAST_BEHAVIOUR_WITHOUT = 21;
-
     private enum Promise
     {
         SESSION_WITHIN_LIMITS, ORDER_WITHIN_CAP, ID_TRADES_ONCE, STOP_HAS_ITS_ROOM
@@ -46,18 +44,6 @@ class TraderPromisesTest
     void shouldKeepThePromisesOverManySeeds()
     {
         keepPromises(2_000);
-    }
-
-    @Test
-    void shouldFindEachPromiseBrokenUnderOlderRules()
-    {
-        final Set<Promise> broken = EnumSet.noneOf(Promise.class);
-        for (long seed = 1; seed <= 100 && broken.size() < Promise.values().length; seed++)
-        {
-            broken.addAll(brokenIn(Sandbox.start(PromiseFlow.START, seed, LAST_BEHAVIOUR_WITHOUT)));
-        }
-
-        assertEquals(EnumSet.allOf(Promise.class), broken);
     }
 
     private void keepPromises(final int seeds)

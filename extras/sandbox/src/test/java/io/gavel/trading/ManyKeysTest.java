@@ -8,8 +8,6 @@ import io.gavel.schema.KeyRights;
 import io.gavel.schema.RejectReason;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 import java.util.List;
@@ -50,11 +48,10 @@ class ManyKeysTest
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = { 17, 18 })
-    void shouldFindOneKeyAndOneOwnersKeys(final int behaviour)
+    @Test
+    void shouldFindOneKeyAndOneOwnersKeys()
     {
-        try (Sandbox sandbox = Sandbox.start(Sandbox.START, 0, behaviour))
+        try (Sandbox sandbox = Sandbox.start())
         {
             final GavelClient operator = sandbox.operatorClient();
             final GavelClient alice = sandbox.trader("alice").client();

@@ -3,12 +3,9 @@ package io.gavel.ops.backup;
 import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.AdminReports;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.RejectReason;
-import io.gavel.venue.Feature;
-import io.gavel.venue.SchemaVersion;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -42,14 +39,11 @@ final class EachShard
         final List<Integer> changed = new ArrayList<>();
         for (int id = 0; id < shards.size(); id++)
         {
-            if (Behaviours.has(shards.get(id), SchemaVersion.numberOf(Feature.CLOSED_RESTORES.behaviour())))
+            final CompletableFuture<AdminReport> answer = command.apply(shards.get(id));
+            if (VenueOptions.await(answer).rejectReason() != RejectReason.ALREADY_SO)
             {
-                final CompletableFuture<AdminReport> answer = command.apply(shards.get(id));
-                if (VenueOptions.await(answer).rejectReason() != RejectReason.ALREADY_SO)
-                {
-                    AdminReports.accepted(answer);
-                    changed.add(id);
-                }
+                AdminReports.accepted(answer);
+                changed.add(id);
             }
         }
         return changed;

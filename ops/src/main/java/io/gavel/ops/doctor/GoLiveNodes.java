@@ -4,7 +4,6 @@ import io.gavel.ops.capacity.NodeBound;
 import io.gavel.ops.capacity.NodeCapacity;
 import io.gavel.ops.remote.NodeStatus;
 import io.gavel.ops.watch.Consumers;
-import io.gavel.ops.watch.OldCallers;
 import io.gavel.ops.watch.Sample;
 import io.gavel.trading.keys.Networks;
 import io.gavel.venue.Members;
@@ -101,13 +100,8 @@ record GoLiveNodes(Sample venue)
                 return new Finding("rules", Finding.Level.PROBLEM, "the venue follows behaviour " +
                     leader.behaviourVersion(), "./gavel activate " + leader.behaviourVersionMax());
             }
-            final OldCallers old = OldCallers.of(cluster.status());
-            if (old.areServed())
-            {
-                return new Finding("rules", Finding.Level.PROBLEM, OldCallers.HARM, old.nextStep());
-            }
         }
-        return Finding.ok("rules", "the newest are in force, and callers have to prove who they are");
+        return Finding.ok("rules", "the newest are in force");
     }
 
     private Finding sync()

@@ -11,7 +11,6 @@ import io.gavel.ops.remote.VenueFile;
 import io.gavel.ops.venue.HostPlan;
 import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;
-import io.gavel.venue.Feature;
 
 import java.net.URI;
 import java.util.ArrayList;
@@ -40,11 +39,6 @@ record GoLivePeople(GavelClient client, List<HostPlan> hosts)
 
     List<Finding> findings() throws InterruptedException
     {
-        if (client.behaviourVersion() < Feature.TWO_PERSON_CONTROL.behaviour())
-        {
-            return unseen(
-                "the venue's rules are too old", "./gavel activate " + Feature.TWO_PERSON_CONTROL.behaviour());
-        }
         final Staff staff = VenueOptions.await(client.operator().staff().list());
         final List<StaffLogon> logons = staff.logons().stream().filter(logon -> !logon.isDisabled()).toList();
 

@@ -3,7 +3,6 @@ package io.gavel.ops.doctor;
 import io.gavel.ops.capacity.NodeCapacity;
 import io.gavel.ops.remote.NodeStatus;
 import io.gavel.ops.watch.Consumers;
-import io.gavel.ops.watch.OldCallers;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.ops.watch.Verdict;
 import io.gavel.packet.Packets;
@@ -43,8 +42,7 @@ final class VenueChecks
             asked.answers().stream().map(node -> node.document().path("copiesFrom").asString())
             .filter(list -> !list.isEmpty()).findFirst();
         final VenueStatus status = copied.isEmpty() ? asked : VenueStatus.ask(Members.parse(copied.get()), null);
-        final List<Finding> findings = new ArrayList<>(strictness(status));
-        findings.addAll(bounds(status, "bounds"));
+        final List<Finding> findings = new ArrayList<>(bounds(status, "bounds"));
         findings.addAll(reporterDisks(status));
         final ShardMap map = status.shardMap().orElse(ShardMap.NONE);
         for (final ShardMap.Shard shard : map.shards())
@@ -139,14 +137,6 @@ final class VenueChecks
             }
         }
         return "mend the network: not even packets of " + Packets.LENGTH_MIN + " bytes pass";
-    }
-
-    private static List<Finding> strictness(final VenueStatus status)
-    {
-        final OldCallers old = OldCallers.of(status);
-        return status.nodes().stream().allMatch(Optional::isEmpty) ? List.of() : List.of(old.areServed() ?
-            new Finding("strict", Finding.Level.WARNING, OldCallers.HARM + " " + old.who(), old.nextStep()) :
-            Finding.ok("strict", "callers have to prove who they are"));
     }
 
     static List<Finding> warnings(final URI clientGateway, final Path certificates) throws InterruptedException

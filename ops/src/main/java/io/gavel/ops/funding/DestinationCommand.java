@@ -93,7 +93,7 @@ final class DestinationCommand extends CommandGroup
         {
             try (GavelClient client = venue.connectTrader(output))
             {
-                final FundingDesk desk = FundingCommand.desk(client);
+                final FundingDesk desk = client.funding();
                 AdminReports.accepted(
                     desk.addDestination(place.asset, place.address, place.tag, TraderCommands.keyToWithdraw(client)));
                 final Destination added = VenueOptions.await(desk.destinations(client.participantId())).stream()
@@ -115,7 +115,7 @@ final class DestinationCommand extends CommandGroup
             final ObjectNode document = Output.object();
             final ArrayNode rows = document.putArray("destinations");
             final Table table = new Table("ASSET", "ADDRESS", "TAG", "USABLE FROM");
-            for (final Destination each : VenueOptions.await(FundingCommand.desk(client).destinations(ownerId)))
+            for (final Destination each : VenueOptions.await(client.funding().destinations(ownerId)))
             {
                 rows.add(document(each));
                 table.row(
@@ -139,7 +139,7 @@ final class DestinationCommand extends CommandGroup
         @Override
         void run(final GavelClient client, final int ownerId) throws InterruptedException
         {
-            AdminReports.accepted(FundingCommand.desk(client).because(reason.of(client.operator()).why())
+            AdminReports.accepted(client.funding().because(reason.of(client.operator()).why())
                 .removeDestination(ownerId, place.asset, place.address, place.tag));
             output.print(Output.object().put("asset", place.asset).put("address", place.address).put("tag", place.tag)
                 .put("removed", true), "removed " + FundingTexts.destination(place.address, place.tag));

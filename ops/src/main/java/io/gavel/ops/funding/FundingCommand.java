@@ -4,14 +4,12 @@ import io.gavel.client.FundedAsset;
 import io.gavel.client.FundingDesk;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.action.FundingTermsChanges;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.Role;
-import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 
 import java.util.function.UnaryOperator;
@@ -40,13 +38,6 @@ import java.util.function.UnaryOperator;
     })
 public final class FundingCommand extends CommandGroup
 {
-    /** Refuses a venue that has no funding yet. */
-    static FundingDesk desk(final GavelClient client)
-    {
-        Behaviours.require(client, SchemaVersion.FUNDING, "funding");
-        return client.funding();
-    }
-
     /** It refuses an asset without terms. */
     static FundedAsset requireFunded(final GavelClient client, final String symbol) throws InterruptedException
     {
@@ -62,7 +53,6 @@ public final class FundingCommand extends CommandGroup
         {
             return UnaryOperator.identity();
         }
-        Behaviours.require(client, SchemaVersion.OWNED_PAYMENTS, "--custodian");
         final int id = Participants.idOf(client, name, output, "--custodian");
         if (VenueOptions.await(client.directory().participant(id))
             .filter(each -> each.role() == Role.CUSTODIAN).isEmpty())

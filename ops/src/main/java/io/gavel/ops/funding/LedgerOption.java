@@ -26,7 +26,7 @@ final class LedgerOption
         {
             final String place = venue.venue(output).reports();
             final Reports named = reports != null || place == null ? reports : Reports.at(place);
-            return FundingCommand.desk(client).lists(named == null ? null : new LedgerPayments(named));
+            return client.funding().lists(named == null ? null : new LedgerPayments(named));
         }
         catch (final IOException e)
         {

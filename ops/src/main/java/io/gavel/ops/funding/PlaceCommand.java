@@ -5,13 +5,11 @@ import io.gavel.client.FundingDesk;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.Payment;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Rejections;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -68,7 +66,6 @@ final class PlaceCommand extends OperatorCommand
     @Override
     protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
-        Behaviours.require(client, SchemaVersion.PLACED_PAYMENTS, "funding place");
         final FundingDesk desk = client.funding().because(operator.why());
         final ObjectNode document = Output.object();
         final ArrayNode placed = document.putArray("placed");

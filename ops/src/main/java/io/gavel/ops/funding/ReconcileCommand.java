@@ -13,7 +13,6 @@ import io.gavel.ops.action.FundingTexts;
 import io.gavel.ops.action.PaymentList;
 import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.cli.AdminReports;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.OperatorCommand;
@@ -26,7 +25,6 @@ import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
-import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -107,7 +105,6 @@ final class ReconcileCommand extends OperatorCommand
         final Identity sender = VenueOptions.await(client.shard(0).self());
         final FundedAsset funded = FundingCommand.requireFunded(client, symbol);
         final List<CustodianList.Row> rows = read(client, funded);
-        requireBehaviour(client, funded, rows);
         final boolean endsAllParts = ends && !isOwn && custodian == null && sender.role() != Role.CUSTODIAN;
         output.refuseIf(endsAllParts && funded.awaitsStaff() && !isOfEverybody,
             "say whose list this is: --custodian NAME, --own for that of staff, or --everybody; nothing was changed");
@@ -153,19 +150,6 @@ final class ReconcileCommand extends OperatorCommand
         proposed.requireNone("No wait was ended");
         Collections.sort(left);
         return left;
-    }
-
-    private void requireBehaviour(
-        final GavelClient client, final FundedAsset funded, final List<CustodianList.Row> rows)
-    {
-        final String need = isOwn ? "--own" :
-            !funded.isUnreconciled() ? "no withdrawals of " + symbol + " wait after a restore. To book a list now" :
-            rows.stream().anyMatch(row -> row.assetVersion() != 0) ? "the column assetVersion" :
-            rows.stream().anyMatch(row -> row.payment().status() == PaymentStatus.DECLINED) ? "a DECLINED row" : null;
-        if (need != null)
-        {
-            Behaviours.require(client, SchemaVersion.OWNED_PAYMENTS, need);
-        }
     }
 
     // A lost action can be repeated only after the custodians' parts. So staff's part covers the rows that are left.

@@ -56,7 +56,7 @@ final class ReviewCommand extends VenueCommand
     {
         try (GavelClient client = venue.connectOperator(output))
         {
-            final FundingDesk desk = FundingCommand.desk(client);
+            final FundingDesk desk = client.funding();
             final List<FundedAsset> assets = symbol != null ? List.of(FundingCommand.requireFunded(client, symbol)) :
                 VenueOptions.await(desk.assets()).stream().filter(FundedAsset::isUnreconciled).toList();
             final Set<Asset> reviewed = assets.stream().map(FundedAsset::asset).collect(Collectors.toSet());

@@ -170,7 +170,7 @@ final class TermsCommands
             final ArrayNode rows = document.putArray("assets");
             final Table table = new Table("ASSET", "CUSTODIAN", ">MINIMUM", ">FEE", ">DAY LIMIT", ">APPROVAL ABOVE",
                 ">WAIT", ">CUSTODIAN'S LIMIT", "WITHDRAWALS", ">VERSION");
-            for (final FundedAsset funded : VenueOptions.await(FundingCommand.desk(client).assets()))
+            for (final FundedAsset funded : VenueOptions.await(client.funding().assets()))
             {
                 final FundingTerms terms = funded.terms();
                 rows.add(document(funded, names));

@@ -78,7 +78,7 @@ final class TraderCommands
         {
             try (GavelClient client = venue.connectTrader(output))
             {
-                final FundingDesk desk = FundingCommand.desk(client);
+                final FundingDesk desk = client.funding();
                 final String keyId = keyToWithdraw(client);
                 final long accountId = OrderDocuments.accountOf(client, account.id(client));
                 final Withdrawal withdrawal = new Withdrawal(clientId == null ? UUID.randomUUID().toString() : clientId,
@@ -107,7 +107,7 @@ final class TraderCommands
         {
             try (GavelClient client = venue.connectTrader(output))
             {
-                final FundingDesk desk = FundingCommand.desk(client);
+                final FundingDesk desk = client.funding();
                 print(output, desk, AdminReports.resultOf(desk.cancel(paymentId)));
                 return 0;
             }

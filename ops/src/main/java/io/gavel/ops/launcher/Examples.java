@@ -75,8 +75,6 @@ public final class Examples
         capacity show
         capacity set 6g --why "the nodes have 10g of heap now"
         activate VERSION --why "every node runs the new release"
-        strict on --why "all brokers have upgraded"
-        strict off --why "one broker went back"
         upgrade --from /var/lib/gavel/node0 --to /var/lib/gavel/node0-new
         restore --from /var/backups/gavel --to node0,node1,node2
         restore --from backup --also survivor --to node0,node1,node2 --gateway http://host1:8091/

@@ -23,7 +23,7 @@ public final class Tasks
         Back up and repair: snapshot snapshots backup restore recover lost open rebuild-node purge consumer
         Change the machines: members promote shard
         Look into stored data: verify audit describe diff log
-        Upgrade: upgrade activate strict alerts
+        Upgrade: upgrade activate alerts
         Test and measure: test drill bench match replay-itch dist
         Work at the terminal: context shell completion
         """;

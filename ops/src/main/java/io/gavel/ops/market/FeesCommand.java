@@ -11,7 +11,6 @@ import io.gavel.ops.action.FeeChanges;
 import io.gavel.ops.action.FeeChanges.Rate;
 import io.gavel.ops.action.Party;
 import io.gavel.ops.cli.AccountArgument;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.ListPrinter;
 import io.gavel.ops.cli.OperatorCommand;
@@ -20,7 +19,6 @@ import io.gavel.ops.cli.Pages;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.QueryCommand;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -160,8 +158,7 @@ public final class FeesCommand extends CommandGroup
         /** Adds them to the document, and gives them as lines. */
         private static String tiers(final GavelClient client, final ObjectNode document) throws InterruptedException
         {
-            final FeeTiers tiers =
-                Behaviours.has(client, SchemaVersion.FUNDING) ? VenueOptions.await(client.feeTiers()) : FeeTiers.NONE;
+            final FeeTiers tiers = VenueOptions.await(client.feeTiers());
             final ArrayNode rows = document.put("tierAsset", tiers.asset()).putArray("tiers");
             final RatesTable table = new RatesTable(">VOLUME");
             for (final FeeTier tier : tiers.rows())

@@ -78,11 +78,10 @@ final class Promotion
     /** The new nodes would find this out too, but only after the old ones have stopped for good. */
     void checkClosable() throws InterruptedException
     {
-        final int needed = Feature.CLOSED_RESTORES.behaviour();
         if (VenueStatus.askOnly(old.members()).answers().stream()
-            .anyMatch(node -> node.isLeader() && node.behaviourVersion() < needed))
+            .anyMatch(node -> node.isLeader() && Feature.mustActivate(node.behaviourVersion())))
         {
-            throw new CommandFailure("the venue can come back closed only from behaviour " + needed + ". Halt the " +
+            throw new CommandFailure("the venue can come back closed only once its upgrade is activated. Halt the " +
                 "market, and give --open. Nothing was changed");
         }
     }

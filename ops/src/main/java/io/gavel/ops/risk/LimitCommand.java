@@ -199,7 +199,7 @@ public final class LimitCommand extends CommandGroup
             venue.allowGateways();
             try (GavelClient client = venue.connectOperator(output))
             {
-                final List<WorthUse> uses = VenueOptions.await(WorthLimits.of(client,
+                final List<WorthUse> uses = VenueOptions.await(client.worthLimits(
                     name == null ? GavelOperator.NO_PARTICIPANT : Participants.idOf(client, name, output, "--of")));
                 final ObjectNode document = Output.object();
                 final Table table = show(uses, client, document);

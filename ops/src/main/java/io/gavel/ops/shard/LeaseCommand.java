@@ -3,11 +3,9 @@ package io.gavel.ops.shard;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.AdminReports;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
-import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Parameters;
@@ -39,7 +37,6 @@ final class LeaseCommand extends OperatorCommand
     @Override
     protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
-        Behaviours.require(client, SchemaVersion.LEASES, "a lease");
         ShardCommand.check(client, 0, "the shard", output);
         final long leaseMs = AdminReports.doneEverywhere(operator.shards().setLease(duration)).resultId();
         done(Output.object().put("leaseMs", leaseMs), duration.isZero() ? "a shard that is cut off trades on" :

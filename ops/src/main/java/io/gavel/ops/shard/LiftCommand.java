@@ -4,14 +4,12 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.AdminReports;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.RejectReason;
-import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -32,7 +30,6 @@ final class LiftCommand extends OperatorCommand
     @Override
     protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
-        Behaviours.require(client, SchemaVersion.LEASES, "a lease");
         final CompletableFuture<AdminReport> answer = operator.liftLease();
         if (VenueOptions.await(answer).rejectReason() == RejectReason.ALREADY_SO)
         {

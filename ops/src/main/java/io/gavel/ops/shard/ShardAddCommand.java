@@ -4,12 +4,10 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.LogonRefusedException;
-import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.shard.state.Lease;
 import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.action.SmallLimits;
 import io.gavel.ops.cli.AdminReports;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.FillLogons;
@@ -22,9 +20,7 @@ import io.gavel.ops.venue.ShardIds;
 import io.gavel.ops.watch.ForgottenShards;
 import io.gavel.ops.watch.Verdict;
 import io.gavel.schema.RejectReason;
-import io.gavel.venue.Feature;
 import io.gavel.venue.Members;
-import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.ShardMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -128,12 +124,6 @@ final class ShardAddCommand extends SetupCommand
     {
         try (GavelClient cluster = connectCluster())
         {
-            if (cluster.behaviourVersion() < Behaviour.NINTH)
-            {
-                throw new CommandFailure(
-                    "the cluster at " + members + " follows behaviour " + cluster.behaviourVersion() +
-                    ", and a shard needs " + Behaviour.NINTH + ": see ./gavel activate");
-            }
             behaviour = cluster.behaviourVersion();
             venueId = VenueOptions.await(cluster.epochs()).venueId();
             isEmpty = ShardIds.isEmpty(cluster);
@@ -199,7 +189,7 @@ final class ShardAddCommand extends SetupCommand
         {
             checkLogons(client);
         }
-        if (known.isEmpty() && client.behaviourVersion() >= Feature.SHARED_LIMITS.behaviour())
+        if (known.isEmpty())
         {
             new SmallLimits(client.shards().placement().map().count() + 1).tell(client, output);
         }
@@ -262,7 +252,7 @@ final class ShardAddCommand extends SetupCommand
             ShardCalls.carry(client, output, timeout.duration);
         }
         // Only now, as a shard that can't be filled must not stop the venue.
-        if (isNew && id == 1 && !lease.isZero() && Behaviours.has(client, SchemaVersion.LEASES))
+        if (isNew && id == 1 && !lease.isZero())
         {
             AdminReports.accepted(operator.shards().setLease(lease));
             output.progress("a shard stops trading after " + lease.toSeconds() + " s without word from every other " +

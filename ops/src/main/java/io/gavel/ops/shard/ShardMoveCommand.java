@@ -12,7 +12,6 @@ import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.TradingPhase;
-import io.gavel.venue.Feature;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -134,12 +133,6 @@ final class ShardMoveCommand extends VenueCommand
                 throw new CommandFailure(obstacle);
             }
             output.progress(obstacle);
-        }
-        if (client.behaviourVersion() < Feature.WHOLE_MOVES.behaviour() &&
-            states.stream().anyMatch((each) -> !DAY_OVER.contains(each.phase())))
-        {
-            output.progress("the day of " + symbol + " has not ended: give ./gavel close-day before it trades again, " +
-                "since the new shard would take an order that a program on the SDK repeats for a new one");
         }
     }
 }

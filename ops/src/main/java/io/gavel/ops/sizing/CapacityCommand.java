@@ -4,7 +4,6 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.GavelOperator;
 import io.gavel.cluster.config.NodeHeap;
-import io.gavel.engine.rule.Behaviour;
 import io.gavel.ops.capacity.NodeCapacity;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
@@ -42,14 +41,8 @@ public final class CapacityCommand extends CommandGroup
 {
     private static NodeStatus leader(final VenueStatus status)
     {
-        final NodeStatus leader = status.answers().stream().filter(NodeStatus::isLeader)
+        return status.answers().stream().filter(NodeStatus::isLeader)
             .findFirst().orElseThrow(() -> new CommandFailure("no node leads: see ./gavel status"));
-        if (leader.behaviourVersion() < Behaviour.FIFTH)
-        {
-            throw new CommandFailure("the venue has behaviour " + leader.behaviourVersion() + ", and capacity comes " +
-                "with " + Behaviour.FIFTH + ": see ./gavel activate");
-        }
-        return leader;
     }
 
     private static long heapsHoldBytes(final VenueStatus status)

@@ -2,8 +2,6 @@ package io.gavel.ops.trading;
 
 import io.gavel.client.Account;
 import io.gavel.client.GavelClient;
-import io.gavel.ops.cli.Behaviours;
-import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.ListPrinter;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Pages;
@@ -12,7 +10,6 @@ import io.gavel.ops.cli.QueryCommand;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.venue.EnumNames;
-import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 
 import java.util.Map;
@@ -26,11 +23,6 @@ final class DebtsCommand extends QueryCommand
     @Override
     protected void run(final GavelClient client) throws InterruptedException
     {
-        if (!Behaviours.has(client, SchemaVersion.FUNDING))
-        {
-            throw new CommandFailure(Behaviours.needed(SchemaVersion.FUNDING, "this list") +
-                (client.isSharded() ? ", or list the debts by ./gavel shard reconcile" : ""));
-        }
         final Table table = new Table(">ACCOUNT", "PARTICIPANT", "STATUS", "ASSET", ">DEBT", ">AVAILABLE");
         final ListPrinter printer = new ListPrinter(output, "debts", table);
         final Map<Integer, String> names = Participants.names(client);
@@ -51,8 +43,7 @@ final class DebtsCommand extends QueryCommand
             });
         });
         printer.end(Output.object(), printer.isEmpty() ? "" :
-            "collect a debt by ./gavel account settle ACCOUNT ASSET --why TEXT" +
-            (Behaviours.has(client, SchemaVersion.OWNED_PAYMENTS) ? ", or add --from ACCOUNT or --write-off" : ""));
+            "collect a debt by ./gavel account settle ACCOUNT ASSET --why TEXT, or add --from ACCOUNT or --write-off");
     }
 
     private static boolean isOwed(final Account.Balance balance)

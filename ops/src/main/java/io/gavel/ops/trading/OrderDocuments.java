@@ -5,7 +5,6 @@ import io.gavel.client.DirectoryPage;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.OpenOrder;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
@@ -14,7 +13,6 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.EnumNames;
 import io.gavel.venue.OrderParties;
-import io.gavel.venue.SchemaVersion;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
@@ -64,8 +62,7 @@ public final class OrderDocuments
     static Map<Long, OrderParties> openParties(final Output output, final GavelClient client, final long accountId)
         throws InterruptedException
     {
-        return output.json() && Behaviours.has(client, SchemaVersion.ORDER_PARTIES) ?
-            VenueOptions.await(client.openOrderParties(accountId)) : Map.of();
+        return output.json() ? VenueOptions.await(client.openOrderParties(accountId)) : Map.of();
     }
 
     /** Tells of the rejection of an order or a replace, with the funds or the required terms that it lacks. */

@@ -10,7 +10,6 @@ import io.gavel.ops.action.Change;
 import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.Party;
 import io.gavel.ops.action.TermsChanges;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.ListOptions;
@@ -27,8 +26,6 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import io.gavel.venue.EnumNames;
-import io.gavel.venue.Feature;
-import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -131,8 +128,6 @@ public final class ParticipantCommand extends CommandGroup
             if (omitsCustomers)
             {
                 output.refuseIf(prefix != null, "give either --prefix or --no-customers");
-                Behaviours.require(
-                    client, SchemaVersion.numberOf(Feature.MANY_CUSTOMERS.behaviour()), "--no-customers");
             }
             final DirectoryDesk directory = client.directory();
             final Long afterId = list.after();

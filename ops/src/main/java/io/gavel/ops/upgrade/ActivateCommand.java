@@ -1,11 +1,9 @@
 package io.gavel.ops.upgrade;
 
-import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.cluster.config.NodeHeap;
 import io.gavel.engine.capacity.Capacity;
-import io.gavel.engine.rule.Behaviour;
 import io.gavel.ops.action.SmallLimits;
 import io.gavel.ops.capacity.NodeCapacity;
 import io.gavel.ops.cli.AdminReports;
@@ -13,11 +11,9 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.ShardOption;
-import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.remote.NodeStatus;
 import io.gavel.ops.remote.Patience;
 import io.gavel.ops.watch.VenueStatus;
-import io.gavel.schema.RejectReason;
 import io.gavel.venue.Feature;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
@@ -30,7 +26,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /** Puts the rules of a newer build into force, once every node runs one that has them. */
 @Command(name = "activate",
@@ -95,8 +90,8 @@ public final class ActivateCommand extends OperatorCommand
     @Override
     protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
-        if (shardCount > 1 && client.behaviourVersion() < Feature.STRICT_SHARES.behaviour() &&
-            version >= Feature.SHARED_LIMITS.behaviour())
+        if (shardCount > 1 && !Feature.STRICT_SHARES.isIn(client.behaviourVersion()) &&
+            Feature.SHARED_LIMITS.isIn(version))
         {
             new SmallLimits(shardCount).tell(client, output);
         }
@@ -109,10 +104,10 @@ public final class ActivateCommand extends OperatorCommand
             }
             awaitNodes(clusters.get(id));
         }
-        final int withLease = Feature.DEFAULT_LEASE.behaviour();
-        if (client.behaviourVersion() < withLease && version >= withLease && lacksLease())
+        if (!Feature.DEFAULT_LEASE.isIn(client.behaviourVersion()) && Feature.DEFAULT_LEASE.isIn(version) &&
+            lacksLease())
         {
-            activateUpTo(client, withLease - 1);
+            activateUpTo(client, Feature.DEFAULT_LEASE.behaviour() - 1);
             AdminReports.accepted(operator.shards().setLease(ShardMap.DEFAULT_LEASE));
         }
         activate(client);
@@ -128,18 +123,9 @@ public final class ActivateCommand extends OperatorCommand
             .noneMatch(node -> node.document().path("shard").path("leaseMs").asLong(0) > 0);
     }
 
-    // As the leader does, it sets what comes with an upgrade before the last step, after which nobody tries again.
     private void activate(final GavelClient cluster) throws InterruptedException
     {
         activateUpTo(cluster, version - 1);
-        if (version == Behaviour.NEWEST && cluster.behaviourVersion() < version)
-        {
-            final CompletableFuture<AdminReport> strict = operator(cluster).setStrict(true);
-            if (VenueOptions.await(strict).rejectReason() != RejectReason.ALREADY_SO)
-            {
-                AdminReports.accepted(strict);
-            }
-        }
         AdminReports.accepted(operator(cluster).activateBehaviour(version, knownUpTo));
     }
 
@@ -179,10 +165,10 @@ public final class ActivateCommand extends OperatorCommand
     {
         final NodeCapacity capacity = NodeCapacity.of(node);
         final long wantedBytes = capacity.neededBytes() / Capacity.TIGHT_PERCENT * 100;
-        if (version >= Behaviour.FIFTH && node.behaviourVersion() < Behaviour.FIFTH &&
+        if (Feature.CAPACITY.isIn(version) && !Feature.CAPACITY.isIn(node.behaviourVersion()) &&
             wantedBytes > NodeHeap.withMargin(capacity.nodeMaxBytes()))
         {
-            throw new CommandFailure("behaviour " + Behaviour.FIFTH + " brings a capacity, and with the heap of node " +
+            throw new CommandFailure("the new rules bring a capacity, and with the heap of node " +
                 nodeId + " the venue would refuse orders at once: restart the nodes one by one with at least " +
                 "GAVEL_JAVA_OPTS=" + NodeHeap.flagFor(wantedBytes) + " first, nothing was changed");
         }

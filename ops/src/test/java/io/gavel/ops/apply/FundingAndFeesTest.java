@@ -21,7 +21,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -161,23 +160,6 @@ class FundingAndFeesTest
     }
 
     @Test
-    void shouldAskForBehaviourTenAndStillExportWithoutIt() throws Exception
-    {
-        try (Sandbox old = Sandbox.start(Sandbox.START, 0, 9))
-        {
-            apply(old, "{assets: [{symbol: USD, decimals: 2}], participants: [{name: house}], " +
-                "accounts: [{name: house}], feeAccount: house, fees: [{class: 0, taker: 1}]}");
-            for (final String yaml : List.of("participants: [{name: bank, role: CUSTODIAN}]",
-                "fees: [{class: 0, makerRebate: 1}]", "funding: [{asset: USD, custodian: none}]",
-                "{tierAsset: USD, feeTiers: [{volume: 1, maker: 0, taker: 0, auction: 0}]}"))
-            {
-                assertRefused(old, yaml, "needs behaviour 10: run ./gavel activate 10");
-            }
-            assertFalse(export(old).contains("makerRebate"));
-        }
-    }
-
-    @Test
     void shouldRemoveOwnRatesOnce() throws Exception
     {
         final String removal = "fees: [{class: 0, participant: house, removed: true}]";
@@ -188,11 +170,6 @@ class FundingAndFeesTest
         assertEquals(List.of(new FeeRates(-1, 0, 0, 200, 100, 25)), sandbox.operator().ledger().fees().join().rates());
         assertEquals(0, apply(sandbox, removal).size());
         assertRefused(sandbox, "fees: [{class: 0, removed: true}]", "only a participant's own rates");
-        try (Sandbox old = Sandbox.start(Sandbox.START, 0, 11))
-        {
-            apply(old, MARKET);
-            assertRefused(old, removal, "needs behaviour 12");
-        }
     }
 
     private FundingTerms terms(final int index)

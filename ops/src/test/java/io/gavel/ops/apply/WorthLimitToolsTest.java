@@ -146,18 +146,6 @@ class WorthLimitToolsTest
         assertTrue(refusal.contains("16"), refusal);
     }
 
-    @Test
-    void shouldAskForTheActivation() throws Exception
-    {
-        try (Sandbox old = Sandbox.start(Sandbox.START, 0, 19))
-        {
-            assertRefused(old, MARKET, "needs behaviour 20");
-            assertTrue(limit(old, "operator", "set account 1 MAX_DAY_WORTH 1 --asset EUR --why new").err()
-                .contains("./gavel activate 20"));
-            assertEquals("no worth limits", limit(old, "operator", "use").out().strip());
-        }
-    }
-
     private String done(final String who, final String line) throws IOException
     {
         final Run run = limit(sandbox, who, line);

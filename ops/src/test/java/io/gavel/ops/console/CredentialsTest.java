@@ -8,7 +8,6 @@ import io.gavel.client.StaffDesk;
 import io.gavel.client.StaffLogon;
 import io.gavel.cluster.TestCluster;
 import io.gavel.ops.Run;
-import io.gavel.ops.watch.OldCallers;
 import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
@@ -20,7 +19,6 @@ import io.gavel.trading.dropcopy.DropCopyServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -42,7 +40,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Passwords, lock-outs, roles and strictness at a running venue, by command line and console. */
+/** Passwords, lock-outs and roles at a running venue, by command line and console. */
 @Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CredentialsTest
@@ -145,21 +143,6 @@ class CredentialsTest
         assertFalse(olga.get("/api/views/audit").body().contains("never shown"));
         assertEquals(200, new Visitor(site.console).tryLogOn("ops-password", "never shown").statusCode());
         assertEquals("TRADER", run("participant role ops-role trader --why moved").path("role").asString());
-    }
-
-    // First, as the warning of an emergency logon takes this one's place for an hour.
-    @Test
-    @Order(1)
-    void shouldWarnWhileTheVenueIsNotStrict() throws IOException
-    {
-        assertFalse(run("strict off --why test").path("strict").asBoolean(true));
-        for (final String command : List.of("status", "doctor"))
-        {
-            await().until(() -> run(command).toString().contains(OldCallers.HARM));
-        }
-        await().until(() -> olga.get("/api/views/overview").body().contains(OldCallers.HARM));
-        olga.carryOut("strict-on", Map.of(), "test");
-        await().until(() -> !run("status").toString().contains(OldCallers.HARM));
     }
 
     @Test

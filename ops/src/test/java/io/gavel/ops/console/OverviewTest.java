@@ -29,7 +29,6 @@ import java.util.stream.Stream;
 import static io.gavel.ops.console.Visitor.json;
 import static io.gavel.trading.TradedVenue.done;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What the overview says needs a person. */
@@ -147,15 +146,6 @@ class OverviewTest
         {
             awaitNeeds(new Visitor(blind).logOn("rita"), "withdrawals and debts could not be checked");
         }
-    }
-
-    @Test
-    void shouldOfferToServeOldCallersOnlyAtTheEndOfTheCluster()
-    {
-        assertFalse(olga.get(VIEW).body().contains("strict-off"));
-        final JsonNode panels = json(olga.get("/api/views/cluster")).path("panels");
-        final String last = panels.get(panels.size() - 1).toString();
-        assertTrue(last.contains("strict-off") && last.contains("can act in their names"), last);
     }
 
     private static void awaitNoNeeds()

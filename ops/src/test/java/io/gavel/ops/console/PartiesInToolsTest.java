@@ -93,20 +93,6 @@ class PartiesInToolsTest
         assertEquals(0, done("participant terms --json").json().path("participants").size());
     }
 
-    @Test
-    void shouldSayWhatAnOlderVenueLacks() throws IOException
-    {
-        sandbox.close();
-        sandbox = Sandbox.start(Sandbox.START, 1, 19);
-        start();
-
-        done("export");
-        done("order new AAPL buy 1 1");
-        done("order list --json");
-        assertTrue(run("participant lei bob " + LEI + " --why x").err().contains("activate 20"));
-        assertTrue(run(applying("participants: [{name: bob, requiredTerms: client}]")).err().contains("activate 20"));
-    }
-
     private Console console() throws IOException
     {
         ShardedVenue.done(

@@ -3,7 +3,6 @@ package io.gavel.ops.funding;
 import io.gavel.client.Redirected;
 import io.gavel.ops.Run;
 import io.gavel.sandbox.Sandbox;
-import io.gavel.schema.Role;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +14,6 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -201,24 +199,6 @@ class FundingCommandsTest extends FundingFixture
         refused(deposit + " --custodian rita", "expected a participant of the role CUSTODIAN");
     }
 
-    @Test
-    void shouldAskForBehaviourTwelveAndDoTheOldThingsWithoutIt() throws Exception
-    {
-        connect(Sandbox.start(Sandbox.START, 0, 11));
-        applyMarket();
-        fundAlice();
-        owe700();
-        for (final String line : List.of("account settle @alice USD --write-off",
-            "funding deposit @alice 5 USD --reference wire-2 --custodian bank"))
-        {
-            refused(line + " --why test", "needs behaviour 12: run ./gavel activate 12");
-        }
-        says("funding terms", "open -");
-        says("funding review --end --why test", "no withdrawals wait");
-        done("account deposit @alice 700 USD");
-        says("account settle @alice USD --why test", "has paid its debt");
-    }
-
     private void owe700()
     {
         done("account transfer @alice @house 700 USD --why spent");
@@ -294,24 +274,5 @@ class FundingCommandsTest extends FundingFixture
         refused("fees remove --for alice --class 1 --why test", "there are no own rates of alice in fee class 1");
         says("fees remove --for alice --why test", "the own rates of alice in fee class 0 are removed");
         says("fees show --for alice", "alice 0 0.00 4.00 0.00 3.00\ntier 1");
-    }
-
-    @Test
-    void shouldAskForBehaviourTenAndDoTheOldThingsWithoutIt() throws Exception
-    {
-        connect(Sandbox.start(Sandbox.START, 0, 9));
-        done("asset add USD --decimals 2");
-        for (final String line : new String[]{ "funding terms", "funding list", "funding take 1 --why test",
-            "participant add bank --role CUSTODIAN --new-password-file " + folder.resolve("bank.password"),
-            "fees set --maker-rebate 1 --taker 1 --auction 1 --why test", "account settle 1 USD --why test",
-            "account debts", "key new --withdraw --ed25519 " + publicKey() })
-        {
-            refused(line, "needs behaviour 10: run ./gavel activate 10");
-        }
-        assertEquals("no fees\nno account takes fees", done("fees list"));
-        assertEquals("no fees", done("fees show"));
-        refused("fees show --for operator", "expected a trader's");
-        sandbox.operator().addParticipant("tom", "secret".toCharArray(), Role.TRADER).join();
-        refused("fees show --for tom", "needs behaviour 12: run ./gavel activate 12");
     }
 }

@@ -174,25 +174,6 @@ class ReconcileCommandTest extends FundingFixture
         }
     }
 
-    @Test
-    void shouldWaitOnlyForTheCustodianBeforeBehaviourTwelve() throws Exception
-    {
-        try (TestCluster cluster = TestCluster.stopped(1))
-        {
-            cluster.startKnowing(0, 11);
-            connect(GavelClient::connect, cluster.membersText(), TestCluster.OPERATOR_PASSWORD);
-            applyMarket();
-            fundAlice();
-            final String reconcile = reconcile("USD", "CREDITED,2,50,wire-2");
-            refused(reconcile, "no withdrawals of USD wait after a restore");
-            restore(cluster, cluster.statusLong(0, "commitPosition"));
-
-            refused(reconcile + " --own", "--own needs behaviour 12");
-            says(reconcile, "still wait for a custodian: if the list is whole, repeat this with --end");
-            says(reconcile + " --end", "withdrawals of USD go on");
-        }
-    }
-
     private void runBank(final TestCluster cluster) throws IOException
     {
         try (GavelClient client = PretendBank.connect(new GavelClient.Context().members(cluster.membersText())

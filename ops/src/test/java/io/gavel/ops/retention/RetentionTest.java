@@ -18,7 +18,6 @@ import io.gavel.ops.venue.FreePorts;
 import io.gavel.reporter.Reporter;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ConsumerCalls;
-import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.DriverDirectory;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
@@ -121,17 +120,13 @@ class RetentionTest
 
     private static void checkWhoMayCall(final BusyVenue venue) throws IOException
     {
-        assertEquals(0, venue.run("strict off --why test").status());
         try (FeedDriver driver = new FeedDriver(DriverDirectory.create(), "test"))
         {
             final Function<ArchiveCredentials, AeronArchive> connect = credentials -> AeronArchive.connect(
                 ConsumerCalls.context(driver.aeron(), venue.cluster.members().nodes().get(0), "127.0.0.1", credentials,
                 BusyVenue.PATIENCE.toNanos()));
-            try (AeronArchive nobody = connect.apply(ArchiveCredentials.NONE);
-                AeronArchive follower = connect.apply(TestCluster.FOLLOWER))
+            try (AeronArchive follower = connect.apply(TestCluster.FOLLOWER))
             {
-                assertTrue(assertThrows(ArchiveException.class, () ->
-                    ConsumerCalls.report(nobody, new ConsumerPlace("x", 0, 0))).getMessage().contains("must log on"));
                 assertTrue(assertThrows(ArchiveException.class, () ->
                     ConsumerCalls.forget(follower, "copy")).getMessage().contains("only an operator"));
             }

@@ -148,11 +148,9 @@ class ArchiveAccessTest
 
     /** A follower is a feed on any stream; another caller only on that of feeds. */
     @ParameterizedTest
-    @CsvSource({ "key, 7", "OPERATOR, 301", "none, 301" })
+    @CsvSource({ "key, 7", "OPERATOR, 301" })
     void shouldRefuseFeedsPastTheirBoundAndStillServeNodesAndBackups(final String who, final int streamId)
-        throws InterruptedException
     {
-        setStrict(false);
         try (AeronArchive feeds = connect(who); AeronArchive node = connect("node");
             Subscription replays = driver.aeron().addSubscription(ANY_PORT, streamId))
         {
@@ -163,7 +161,7 @@ class ArchiveAccessTest
 
                 assertTrue(refusals.size() >= 30, refusals::toString);
                 refusals.forEach(why -> assertTrue(why.contains("feeds already: follow another one"), why));
-                for (final String other : List.of("node", "other node", "OPERATOR"))
+                for (final String other : List.of("node", "OPERATOR"))
                 {
                     try (AeronArchive archive = connect(other))
                     {
@@ -175,7 +173,6 @@ class ArchiveAccessTest
             finally
             {
                 node.stopAllReplays(Aeron.NULL_VALUE);
-                setStrict(true);
             }
         }
         try (AeronArchive feed = connect("key"))
@@ -275,28 +272,6 @@ class ArchiveAccessTest
     }
 
     @Test
-    void shouldServeAndNameAnOldCallerUntilTheVenueIsStrict() throws InterruptedException
-    {
-        setStrict(false);
-        try (AeronArchive old = connect("none"); AeronArchive node = connect("other node"))
-        {
-            final long log = recording(node, LOG_STREAM_ID);
-            final Image replay = replay(old, log);
-            AWAIT.until(() -> cluster.status(0).contains("archive caller at 127.0.0.1") &&
-                cluster.status(0).contains("node with another verifier at 127.0.0.1"));
-
-            setStrict(true);
-
-            assertFails(ArchiveException.UNAUTHORISED_ACTION, () -> old.getStartPosition(log));
-            AWAIT.until(() -> 0 == replay.poll((buffer, offset, length, header) -> {}, 100) && replay.isClosed());
-        }
-        finally
-        {
-            setStrict(true);
-        }
-    }
-
-    @Test
     void shouldBeCopiedByASecondOperator(@TempDir final Path dir)
     {
         try (Backup backup = Backup.launch(new BackupContext().members(cluster.members()).dir(dir.toFile())
@@ -317,12 +292,6 @@ class ArchiveAccessTest
 
             assertTrue(message.contains("refuses a caller without credentials"), message);
         }
-    }
-
-    private static void setStrict(final boolean isStrict) throws InterruptedException
-    {
-        VenueOptions.await(operator.setStrict(isStrict));
-        AWAIT.until(() -> cluster.status(0).contains("\"strict\":" + isStrict));
     }
 
     private static void assertFails(final int errorCode, final Executable call)

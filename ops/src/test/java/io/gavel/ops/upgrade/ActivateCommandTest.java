@@ -134,15 +134,6 @@ class ActivateCommandTest
     }
 
     @Test
-    void shouldNameTheActivationThatAStrictVenueNeeds() throws IOException
-    {
-        node(1, ",\"behaviourVersionMax\":2,\"build\":\"aa\"");
-        assertRefused("Upgrade every node, and type ./gavel activate 2.",
-            Run.against(venue, "strict", "on", "--why", "x", "--members", addresses.get(0)));
-        assertEquals(0, venue.commandCount());
-    }
-
-    @Test
     void shouldWantAVersionThatAVenueIsNotBornWith() throws IOException
     {
         final Run run = Run.against(venue, "activate", "1", "--why", "x");

@@ -1,7 +1,6 @@
 package io.gavel.ops.upgrade;
 
 import io.gavel.cluster.TestCluster;
-import io.gavel.engine.rule.Behaviour;
 import io.gavel.ops.Run;
 import io.gavel.ops.remote.VenueFile;
 import org.junit.jupiter.api.Tag;
@@ -31,34 +30,28 @@ class ActivateOnShardsTest
                 null).write(file);
             for (final TestCluster cluster : List.of(first, second))
             {
-                cluster.startKnowing(0, 9);
+                cluster.startKnowing(0, 22);
                 cluster.awaitLeader();
-                await().atMost(Duration.ofMinutes(1)).until(() -> cluster.statusLong(0, "behaviourVersion") == 9);
+                await().atMost(Duration.ofMinutes(1)).until(() -> cluster.statusLong(0, "behaviourVersion") == 22);
                 cluster.stopAll();
                 cluster.startAll();
             }
             assertSays("shard 1 is at", file, "shard add " + second.membersText());
 
-            assertSays("activate shard 0 last", file, "activate 10 --shard 0 --why test");
-            assertEquals(9, first.statusLong(0, "behaviourVersion"));
-            assertSays("behaviour 10 holds on all 2 nodes", file, "activate 10 --why test");
+            assertSays("activate shard 0 last", file, "activate 23 --shard 0 --why test");
+            assertEquals(22, first.statusLong(0, "behaviourVersion"));
+            assertSays("behaviour 23 holds on all 2 nodes", file, "activate 23 --why test");
 
-            assertEquals(10, first.statusLong(0, "behaviourVersion"));
-            assertEquals(10, second.statusLong(0, "behaviourVersion"));
+            assertEquals(23, first.statusLong(0, "behaviourVersion"));
+            assertEquals(23, second.statusLong(0, "behaviourVersion"));
 
             final String warning = "participant bob can place no order on shard 1";
             final Path password = Files.writeString(folder.resolve("bob.password"), "a long secret of bob");
             assertSays("bob", file, "participant add bob --new-password-file " + password);
-            assertSays("MAX_OPEN_ORDERS is 1", file, "limit set participant 1 MAX_OPEN_ORDERS 1 --why test");
-            assertSays(warning, file, "activate 16 --why test");
+            assertSays(warning, file, "limit set participant 1 MAX_OPEN_ORDERS 1 --why test");
             assertSays(warning, file, "limit list participant 1");
             assertSays("only in its turn", file, "limit set participant 1 ORDER_RATE 9 --burst 1 --why test");
 
-            assertSays("holds on all 2 nodes", file, "activate " + Behaviour.NEWEST + " --why test");
-            for (final TestCluster cluster : List.of(first, second))
-            {
-                await().atMost(Duration.ofMinutes(1)).until(() -> cluster.status(0).contains("\"strict\":true"));
-            }
             await().atMost(Duration.ofMinutes(1)).until(() -> first.status(0).contains("\"leaseMs\":30000"));
         }
     }

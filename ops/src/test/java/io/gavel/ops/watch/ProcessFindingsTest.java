@@ -87,7 +87,7 @@ class ProcessFindingsTest implements Monitored
     {
         final Members.Node node = members.nodes().get(nodeId);
         final String status = Output.object().put("role", 0 == nodeId ? "LEADER" : "FOLLOWER").put("errors", 0)
-            .put("leadershipTermId", 1).put("strict", true).put("behaviourVersion", 2).toString();
+            .put("leadershipTermId", 1).put("behaviourVersion", 2).toString();
         serve(node.host(), node.statusPort(),
             Map.of("/status", page(() -> status), OtherProcesses.PATH, page(new OtherProcesses(addresses)::json)));
     }

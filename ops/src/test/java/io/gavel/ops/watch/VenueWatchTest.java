@@ -50,26 +50,6 @@ class VenueWatchTest
     }
 
     @Test
-    void shouldWarnUntilTheVenueIsStrictAndNameWhoIsOld()
-    {
-        // Nodes of the release have neither field.
-        Arrays.stream(nodes).forEach(node -> node.put("behaviourVersion", 1));
-        assertEquals("Upgrade every node, and type ./gavel activate 2. Type ./gavel strict on.",
-            assertVerdict(0, Level.WARNING, OldCallers.HARM).nextStep());
-
-        Arrays.stream(nodes).forEach(node -> node.put("behaviourVersion", 2).put("strict", false));
-        nodes[0].putArray("oldCallers").add("bob");
-        nodes[2].putArray("oldCallers").add("bob").add("alice");
-        final Verdict verdict = assertVerdict(1, Level.WARNING, OldCallers.HARM);
-        assertEquals(List.of("Strict is off. Still old: alice, bob."), verdict.reasons());
-        assertEquals("Upgrade the old callers, then type ./gavel strict on.", verdict.nextStep());
-        assertTrue(OldCallers.of(at(1).status()).plan(true).endsWith("This cuts off: alice, bob."));
-
-        Arrays.stream(nodes).forEach(node -> node.put("strict", true));
-        assertVerdict(2, Level.OK, HEALTHY);
-    }
-
-    @Test
     void shouldWarnOfABoundWithTheTimeLeft()
     {
         final ObjectNode bound = nodes[0].putObject("capacity").putArray("bounds").addObject()

@@ -85,27 +85,6 @@ class PartiesOnNodesTest
         }
     }
 
-    @Test
-    void shouldPassOverWhatWasAlwaysAcceptedUntilTheVenueRecordsIt() throws Exception
-    {
-        try (TradedVenue venue = new TradedVenue(TestCluster.launchKnowing(19));
-            ClientGateway gateway = launch(venue);
-            Broker broker = logOn(gateway, venue.trader(), "ORDERS"))
-        {
-            broker.send(withParties("35=D|11=a|44=9|528=A", "17/D/3"));
-            assertFalse(broker.expect("150=0").isSetField(528));
-            broker.send(withParties("35=G|11=b|41=a|44=8|528=A", "17/D/3")).expect("150=5");
-            broker.send("35=D|11=c|44=99|54=5").send(withParties("35=D|11=c|44=9", "17/P/3"))
-                .expect("20002=UNSUPPORTED_VERSION", "20002=UNSUPPORTED_VERSION");
-
-            venue.cluster().stopAll();
-            venue.cluster().startAll();
-            done(venue.operator().activateBehaviour(20, 20));
-            await().atMost(LONG).until(gateway.service().lookups()::knowsParties);
-            broker.send(withParties("35=G|11=d|41=b|44=8|528=A", "17/P/3")).expect("150=5|528=A|448=17");
-        }
-    }
-
     private static void restartFromASnapshot(final TradedVenue venue, final int stoppedId)
     {
         final TestCluster nodes = venue.cluster();

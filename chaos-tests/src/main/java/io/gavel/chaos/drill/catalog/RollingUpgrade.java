@@ -160,7 +160,7 @@ public final class RollingUpgrade
                 END_TIMEOUT.toSeconds() + " s after it was started under newer rules");
         }
         rollout.proveNode(node, older);
-        // It refuses the directory. Release 113992e2 knows no format mark, and stops at the activation in the log.
+        // It refuses the directory.
         rollout.expectInLog(node, "this build knows ");
         stage.venue().placement(node).build(newer.classPath());
         rollout.rejoin(node, newer);

@@ -305,7 +305,7 @@ final class CatchUp implements AutoCloseable
         if (look.isSteady && left.isEmpty())
         {
             // The books begin to follow a log where all that came before is booked.
-            if (link.hasActionLog() && !followsLog() && reading == null)
+            if (!followsLog() && reading == null)
             {
                 custody.setActionId(
                     look.log.get(0).stream().mapToLong(CorporateActionNotice::actionId).max().orElse(0));
@@ -437,8 +437,7 @@ final class CatchUp implements AutoCloseable
 
     private long lastActionId(final int shardId, final Predicate<CorporateActionNotice> isOld)
     {
-        return !link.hasActionLog() ? Omnibus.NO_LOG :
-            link.actionsAfter(shardId, 0).stream().filter(isOld).mapToLong(CorporateActionNotice::actionId).max()
+        return link.actionsAfter(shardId, 0).stream().filter(isOld).mapToLong(CorporateActionNotice::actionId).max()
             .orElse(0);
     }
 

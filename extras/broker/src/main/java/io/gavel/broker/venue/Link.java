@@ -72,8 +72,6 @@ final class Link implements AutoCloseable
 {
     private static final int INBOX_MAX = 200_000;
     private static final Instant PAST = Instant.EPOCH.plusSeconds(1);
-    private static final int ACTION_LOG_BEHAVIOUR = 8;
-    private static final int PARTIES_BEHAVIOUR = 20;
     static final long PATIENCE_SECONDS = 10;
     private static final long CANCEL_AGAIN_SECONDS = 2;
     private static final String RESTORED = "the venue was restored";
@@ -416,20 +414,15 @@ final class Link implements AutoCloseable
     List<VenueAsset> assets()
     {
         final List<Asset> assets = await(client.assets());
-        final Map<Integer, String> outsideIds = hasActionLog() ? await(client.outsideIds()) : Map.of();
+        final Map<Integer, String> outsideIds = await(client.outsideIds());
         return assets.stream().map(asset -> new VenueAsset(
             asset.assetId(), asset.symbol(), asset.decimals(), outsideIds.getOrDefault(asset.assetId(), ""))).toList();
     }
 
-    boolean hasActionLog()
-    {
-        return client.behaviourVersion() >= ACTION_LOG_BEHAVIOUR;
-    }
-
-    /** A shard's corporate actions after an id, oldest first. None where it keeps no log of them. */
+    /** A shard's corporate actions after an id, oldest first. */
     List<CorporateActionNotice> actionsAfter(final int shardId, final long actionId)
     {
-        return hasActionLog() ? await(client.shard(shardId).corporateActions(Math.max(0, actionId))) : List.of();
+        return await(client.shard(shardId).corporateActions(Math.max(0, actionId)));
     }
 
     List<Execution> drain(final int limit)
@@ -466,8 +459,7 @@ final class Link implements AutoCloseable
             final NewOrder order =
                 NewOrder.limit(listing.instrument().symbol(), parent.terms().side(), slice.quantity(), slice.price())
                 .timeInForce(slice.timeInForce()).account(venue.accountId()).clOrdId(ids.of(child.childId()));
-            // An older venue neither takes parties nor requires them.
-            if (parties != null && shard.behaviourVersion() >= PARTIES_BEHAVIOUR)
+            if (parties != null)
             {
                 order.parties(parties.withClient(new OrderParties.Party(
                     BrokerSettings.CLIENT_CODE_BASE + parent.customerId(), OrderParties.Kind.UNSPECIFIED)));

@@ -56,8 +56,8 @@ class MigrationTest
 
     private static void goOn(final String database)
     {
-        try (ListingVenue home = new ListingVenue("HOME", Sandbox.start(Sandbox.START, 1, 7));
-            ListingVenue away = new ListingVenue("AWAY", Sandbox.start(Sandbox.START, 1, 7));
+        try (ListingVenue home = new ListingVenue("HOME", Sandbox.start(Sandbox.START, 1));
+            ListingVenue away = new ListingVenue("AWAY", Sandbox.start(Sandbox.START, 1));
             RestartingBroker firm = new RestartingBroker(database, List.of(home, away)))
         {
             // What the venues did under the old broker, as the file's README says.
@@ -78,7 +78,6 @@ class MigrationTest
             firm.catchUp();
             for (final ListingVenue venue : List.of(home, away))
             {
-                ListingVenue.accepted(venue.operator.activateBehaviour(8, 8));
                 venue.dividend("ACME", "1", "USD");
             }
             home.rename("VOLT", "BOLT");

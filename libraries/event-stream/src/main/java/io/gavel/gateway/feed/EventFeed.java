@@ -134,7 +134,7 @@ public final class EventFeed implements Agent
             return this;
         }
 
-        /** Who follows. A strict venue refuses a feed without credentials. */
+        /** Who follows. The venue refuses a feed without credentials. */
         public Context credentials(final ArchiveCredentials follower)
         {
             this.credentials = follower;

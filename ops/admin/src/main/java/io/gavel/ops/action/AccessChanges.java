@@ -2,16 +2,11 @@ package io.gavel.ops.action;
 
 import io.gavel.client.AdminReport;
 import io.gavel.client.ApiKey;
-import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.OnboardingDesk;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.action.Change.Outcome;
-import io.gavel.ops.cli.Behaviours;
-import io.gavel.ops.watch.OldCallers;
 import io.gavel.schema.Role;
-import io.gavel.venue.Roles;
-import io.gavel.venue.SchemaVersion;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
@@ -32,7 +27,6 @@ public final class AccessChanges
         checkRole(role, of != null);
         return new Change(name + " will be added as a " + role + ".", List.of(NAME_STAYS), actor ->
         {
-            requireRole(actor.client(), role);
             final int ofId = of == null ? GavelOperator.NO_PARTICIPANT : id(of, actor);
             final long id = actor.send(operator -> operator.addParticipant(name, password, role, ofId));
             return new Outcome(document((int)id).put("name", name).put("role", role.name())
@@ -47,7 +41,6 @@ public final class AccessChanges
             List.of(KeyChanges.rights(key), "The account can't trade or withdraw until it is verified.", NAME_STAYS),
             actor ->
         {
-            Behaviours.require(actor.client(), SchemaVersion.FUNDING, "a sign-up");
             final CompletableFuture<AdminReport> answer = actor.operator().onboard(name, key);
             actor.answers().resultOf(answer);
             final long accountId = OnboardingDesk.accountId(answer.join());
@@ -99,22 +92,12 @@ public final class AccessChanges
             List.of("Its sessions end, and its API keys are revoked.",
             "Its open orders are cancelled if that role may not trade."), actor ->
         {
-            requireRole(actor.client(), role);
             final int id = id(who, actor);
             final int ofId = of == null ? GavelOperator.NO_PARTICIPANT : id(of, actor);
             actor.send(operator -> operator.setRole(id, role, ofId));
             return new Outcome(document(id).put("role", role.name()).put("ofParticipantId", of == null ? null : ofId),
                 who.name() + " is " + role);
         });
-    }
-
-    /** Refuses a role that the venue does not have yet. */
-    public static void requireRole(final GavelClient client, final Role role)
-    {
-        if (Roles.isOutsideSystem(role))
-        {
-            Behaviours.require(client, SchemaVersion.FUNDING, "the role " + role);
-        }
     }
 
     /** A drop copy reader reads the orders of one participant, and no other role does. */
@@ -125,17 +108,6 @@ public final class AccessChanges
             throw new IllegalArgumentException(
                 role + (readsAnother ? " takes no" : " needs a") + " participant whose orders it reads (--of)");
         }
-    }
-
-    /** Makes the venue strict, or takes that back. The callers must show no {@link OldCallers#objection()}. */
-    public static Change strict(final OldCallers old, final boolean isStrict)
-    {
-        final List<String> cutOff = isStrict ? old.names() : List.of();
-        final ObjectNode document = Output.object().put("strict", isStrict);
-        cutOff.forEach(document.putArray("cutOff")::add);
-        return Change.of(old.plan(isStrict), List.of(), operator -> operator.setStrict(isStrict),
-            new Outcome(document, (isStrict ? "the venue is strict" : "the venue serves callers without proof") +
-                (cutOff.isEmpty() ? "" : "; cut off: " + String.join(", ", cutOff))));
     }
 
     private static int id(final Party who, final Change.Actor actor) throws InterruptedException

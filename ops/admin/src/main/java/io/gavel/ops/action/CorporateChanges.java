@@ -7,7 +7,6 @@ import io.gavel.client.CorporateActionDesk.Payment;
 import io.gavel.client.FundedAsset;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.action.Change.Outcome;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
@@ -16,7 +15,6 @@ import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SplitAssetDecoder;
 import io.gavel.venue.Asset;
-import io.gavel.venue.SchemaVersion;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Duration;
@@ -97,8 +95,7 @@ public final class CorporateChanges
         throws InterruptedException
     {
         final RejectReason reason = report.rejectReason();
-        if (reason != RejectReason.ACTION_UNDER_WAY && reason != RejectReason.WRONG_SHARD ||
-            !Behaviours.has(client, SchemaVersion.FUNDING))
+        if (reason != RejectReason.ACTION_UNDER_WAY && reason != RejectReason.WRONG_SHARD)
         {
             return;
         }
@@ -114,10 +111,8 @@ public final class CorporateChanges
             report.commandTemplateId() == SplitAssetDecoder.TEMPLATE_ID &&
             newest(home(client, symbol)).filter(CorporateAction::isUnderWay).isEmpty())
         {
-            final boolean debtsBlock = !Behaviours.has(client, SchemaVersion.OWNED_PAYMENTS);
-            throw new CommandFailure(reason + ": " + symbol + " has open payments" + (debtsBlock ? " or debts" : "") +
-                ", which count in the old shares: end those of ./gavel funding list --asset " + symbol +
-                (debtsBlock ? ", and settle the debts" : ""));
+            throw new CommandFailure(reason + ": " + symbol + " has open payments, which count in the old shares: " +
+                "end those of ./gavel funding list --asset " + symbol);
         }
     }
 

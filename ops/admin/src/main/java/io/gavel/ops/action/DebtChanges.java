@@ -3,17 +3,13 @@ package io.gavel.ops.action;
 import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.LedgerDesk;
-import io.gavel.client.ShardDesk;
 import io.gavel.ops.action.Change.Actor;
 import io.gavel.ops.action.Change.Outcome;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.RejectReason;
-import io.gavel.venue.Asset;
-import io.gavel.venue.SchemaVersion;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.math.BigDecimal;
@@ -56,7 +52,6 @@ public record DebtChanges(long accountId, String symbol)
         final String hold = "hold of account " + accountId + " in " + symbol;
         return new Change("The " + hold + " will end, although its payment is not booked.", List.of(), actor ->
         {
-            Behaviours.require(actor.client(), SchemaVersion.HELD_REVERSALS, "to end a hold");
             actor.answers().resultOf(actor.operator().ledger().endHold(accountId, symbol));
             return new Outcome(document(true), "the " + hold + " has ended");
         });
@@ -84,7 +79,6 @@ public record DebtChanges(long accountId, String symbol)
     private Outcome forgive(final Actor actor, final String how,
         final Function<LedgerDesk, CompletableFuture<AdminReport>> command) throws InterruptedException
     {
-        Behaviours.require(actor.client(), SchemaVersion.OWNED_PAYMENTS, "to pay or write off another's debt");
         collect(actor);
         final BigDecimal left = owed(actor.client());
         final boolean hasEnded = onEachShard(actor, command, RejectReason.ALREADY_SO);
@@ -106,10 +100,6 @@ public record DebtChanges(long accountId, String symbol)
         {
             ShardCalls.requireAll(client);
         }
-        else
-        {
-            Behaviours.require(client, SchemaVersion.FUNDING, "a debt on a venue without shards");
-        }
         boolean hasPaid = false;
         for (final long id : payingAccounts(client))
         {
@@ -123,7 +113,7 @@ public record DebtChanges(long accountId, String symbol)
     private List<Long> payingAccounts(final GavelClient client) throws InterruptedException
     {
         final List<Long> ids = new ArrayList<>(List.of(accountId));
-        if (client.isSharded() && Behaviours.has(client, SchemaVersion.OWNED_PAYMENTS))
+        if (client.isSharded())
         {
             final int ownerId = VenueOptions.await(client.account(accountId)).participantId();
             VenueOptions.await(client.directory().accountsOf(ownerId)).stream()
@@ -159,19 +149,6 @@ public record DebtChanges(long accountId, String symbol)
 
     private BigDecimal owed(final GavelClient client) throws InterruptedException
     {
-        if (Behaviours.has(client, SchemaVersion.FUNDING))
-        {
-            return VenueOptions.await(client.account(accountId)).balance(symbol).debt();
-        }
-        final Asset asset = VenueOptions.await(client.assets()).stream().filter(each -> each.symbol().equals(symbol))
-            .findAny().orElseThrow();
-        long minor = 0;
-        for (int id = 0; id < shardCount(client); id++)
-        {
-            minor += VenueOptions.await(client.shards().debts(id)).stream()
-                .filter(debt -> debt.accountId() == accountId && debt.assetId() == asset.assetId())
-                .mapToLong(ShardDesk.Debt::amountMinor).sum();
-        }
-        return asset.toDecimal(minor);
+        return VenueOptions.await(client.account(accountId)).balance(symbol).debt();
     }
 }

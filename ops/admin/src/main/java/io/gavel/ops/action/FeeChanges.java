@@ -2,11 +2,9 @@ package io.gavel.ops.action;
 
 import io.gavel.client.FeeRates;
 import io.gavel.client.GavelOperator;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Pages;
-import io.gavel.venue.SchemaVersion;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -59,10 +57,6 @@ public final class FeeChanges
         return new Change("The rates of " + subject + " will be: " + words + ".",
             List.of("A basis point is 0.01 % of a trade's worth."), actor ->
         {
-            if (hasRebate)
-            {
-                Behaviours.require(actor.client(), SchemaVersion.FUNDING, "a rebate");
-            }
             final int id = payer == null ? GavelOperator.NO_PARTICIPANT : (int)payer.lookup().id(actor.client());
             actor.send(operator -> operator.ledger().setFees(new FeeRates(
                 id, feeClass, rates.makerRate(), rates.takerRate(), rates.auctionRate(), rates.makerRebateRate())));

@@ -5,14 +5,12 @@ import io.gavel.client.FundingDesk;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Payment;
 import io.gavel.ops.action.Change.Outcome;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.venue.EnumNames;
-import io.gavel.venue.SchemaVersion;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.math.BigDecimal;
@@ -113,7 +111,6 @@ public final class FundingChanges
         return new Change("Withdrawals of " + asset + " will no longer wait for staff.", List.of(
             "One that staff has paid by hand or stopped may then be paid, if the venue has lost that."), actor ->
         {
-            Behaviours.require(actor.client(), SchemaVersion.OWNED_PAYMENTS, "staff's part of the wait");
             final FundingDesk desk = actor.client().funding();
             requirePlaced(actor.client(), asset);
             actor.send(operator -> desk.because(operator.why()).forStaff().endReconciliation(asset, epoch));
@@ -126,8 +123,7 @@ public final class FundingChanges
     public static List<Payment> unplaced(final GavelClient client, final String asset, final int enough)
         throws InterruptedException
     {
-        return !Behaviours.has(client, SchemaVersion.PLACED_PAYMENTS) ? List.of() :
-            PaymentList.read(cursor -> client.funding().unplaced(asset, cursor), 0, each -> true, enough).payments();
+        return PaymentList.read(cursor -> client.funding().unplaced(asset, cursor), 0, each -> true, enough).payments();
     }
 
     /** Says why the venue would refuse to end staff's part of the wait. */
@@ -145,7 +141,6 @@ public final class FundingChanges
     {
         return new Change(sentence, List.of(reach), actor ->
         {
-            Behaviours.require(actor.client(), SchemaVersion.FUNDING, "funding");
             final FundingDesk desk = actor.client().funding();
             final long paymentId = actor.send(operator -> command.apply(desk.because(operator.why())));
             return outcome(VenueOptions.await(desk.payment(paymentId)));

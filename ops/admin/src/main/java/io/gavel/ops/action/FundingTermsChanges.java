@@ -6,12 +6,10 @@ import io.gavel.client.FundingDesk;
 import io.gavel.client.FundingTerms;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Feature;
-import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.TypeConversionException;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -47,7 +45,7 @@ public final class FundingTermsChanges
     public static String repeatWarning(final String asset, final String custodian)
     {
         return "If " + asset + " has had another custodian, " + custodian + " must not report the deposits that the " +
-            "other one has reported. With behaviour 22 active, the venue refuses repeats that have the same " +
+            "other one has reported. The venue refuses repeats that have the same " +
             "reference, account and amount. Otherwise it would credit them a second time. For the same bank, keep " +
             "the same participant.";
     }
@@ -84,7 +82,7 @@ public final class FundingTermsChanges
     {
         final boolean getsCustodian =
             custodianId != GavelOperator.NO_PARTICIPANT && (known == null || custodianId != known.custodianId());
-        return getsCustodian && client.behaviourVersion() >= Feature.CONTROLLED_CUSTODY.behaviour() &&
+        return getsCustodian && Feature.CONTROLLED_CUSTODY.isIn(client.behaviourVersion()) &&
             !ProposalChanges.isControlOn(client);
     }
 
@@ -131,7 +129,6 @@ public final class FundingTermsChanges
     public static Optional<FundedAsset> funded(final GavelClient client, final String symbol)
         throws InterruptedException
     {
-        Behaviours.require(client, SchemaVersion.FUNDING, "funding");
         return VenueOptions.await(client.funding().assets()).stream()
             .filter(each -> each.asset().symbol().equals(symbol)).findAny();
     }

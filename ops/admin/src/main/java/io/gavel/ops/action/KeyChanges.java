@@ -2,13 +2,11 @@ package io.gavel.ops.action;
 
 import io.gavel.client.ApiKey;
 import io.gavel.client.transport.Gateways;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.remote.NodeStatus;
 import io.gavel.ops.remote.VenueFile;
 import io.gavel.schema.KeyRights;
 import io.gavel.venue.EnumNames;
-import io.gavel.venue.SchemaVersion;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -31,10 +29,6 @@ public final class KeyChanges
     {
         return new Change(owner + " will have a new API key.", List.of(rights(key)), actor ->
         {
-            if (key.mayWithdraw())
-            {
-                Behaviours.require(actor.client(), SchemaVersion.FUNDING, "the right to withdraw");
-            }
             actor.send(operator -> operator.addApiKey(key));
             return new Change.Outcome(document(key), owner + " has the key " + key.keyId());
         });

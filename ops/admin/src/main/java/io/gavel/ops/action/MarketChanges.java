@@ -16,7 +16,6 @@ import io.gavel.symbols.AssetUses;
 import io.gavel.symbols.OutsideIds;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
-import io.gavel.venue.SchemaVersion;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.math.BigDecimal;
@@ -185,12 +184,6 @@ public final class MarketChanges
 
     private static void checkOutsideId(final GavelClient client, final String outsideId) throws InterruptedException
     {
-        final int needed = SchemaVersion.behaviourOf(SchemaVersion.ACTION_LOG);
-        if (client.behaviourVersion() < needed)
-        {
-            throw new IllegalArgumentException(
-                "an outside id needs behaviour " + needed + ": run ./gavel activate " + needed);
-        }
         final Map<Integer, String> ids = VenueOptions.await(client.outsideIds());
         for (final Asset asset : VenueOptions.await(client.assets()))
         {

@@ -7,14 +7,11 @@ import io.gavel.client.StaffLogon;
 import io.gavel.engine.participant.StaffLogons;
 import io.gavel.engine.rule.Limits;
 import io.gavel.ops.action.Change.Outcome;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;
-import io.gavel.venue.Feature;
-import io.gavel.venue.SchemaVersion;
 
 import java.util.List;
 
@@ -23,17 +20,12 @@ import static io.gavel.engine.participant.Proposals.OPERATORS_MIN;
 /** What staff do under two-person control. */
 public final class ProposalChanges
 {
-    /** The schema version that brings it. */
-    public static final int VERSION = SchemaVersion.numberOf(Feature.TWO_PERSON_CONTROL.behaviour());
-
     private ProposalChanges()
     {
     }
 
-    /** Refuses a venue whose behaviour has no such control. */
     public static Proposals list(final GavelClient client) throws InterruptedException
     {
-        Behaviours.require(client, VERSION, "two-person control");
         return VenueOptions.await(client.operator().proposals().list());
     }
 
@@ -44,10 +36,9 @@ public final class ProposalChanges
                 "dropped, is over a day old, or needs an operator. See ./gavel proposal list"));
     }
 
-    /** False too for a venue whose behaviour has no such control. */
     public static boolean isControlOn(final GavelClient client) throws InterruptedException
     {
-        return client.behaviourVersion() >= Feature.TWO_PERSON_CONTROL.behaviour() && list(client).isControlOn();
+        return list(client).isControlOn();
     }
 
     /** Refuses a venue in which, under the control, nobody could carry anything between shards. */
@@ -118,7 +109,6 @@ public final class ProposalChanges
         return new Change("Two-person control will be " + state + ", once two operators have said so.", List.of(reach),
             actor ->
             {
-                Behaviours.require(actor.client(), VERSION, "two-person control");
                 if (isOn && actor.client().isSharded())
                 {
                     requireCourier(actor.client());

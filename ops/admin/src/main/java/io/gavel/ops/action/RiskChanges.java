@@ -4,7 +4,6 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.RiskLimit;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.action.Change.Outcome;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.Spelling;
 import io.gavel.ops.cli.VenueOptions;
@@ -12,10 +11,8 @@ import io.gavel.schema.AccountStatus;
 import io.gavel.schema.LimitType;
 import io.gavel.venue.Asset;
 import io.gavel.venue.EnumNames;
-import io.gavel.venue.Feature;
 import io.gavel.venue.LimitKind;
 import io.gavel.venue.LimitShare;
-import io.gavel.venue.SchemaVersion;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.math.BigDecimal;
@@ -25,9 +22,6 @@ import java.util.stream.IntStream;
 /** What bounds or stops somebody's trading. */
 public final class RiskChanges
 {
-    /** The schema version by which a notional for each instrument names its asset. */
-    public static final int CURRENCIES_VERSION = SchemaVersion.numberOf(Feature.LIMIT_CURRENCIES.behaviour());
-
     private RiskChanges()
     {
     }
@@ -85,10 +79,6 @@ public final class RiskChanges
             actor ->
         {
             final GavelClient client = actor.client();
-            if (asset != null)
-            {
-                Behaviours.require(client, CURRENCIES_VERSION, "a notional for each instrument");
-            }
             final long id = owner.lookup().id(client);
             final RiskLimit limit = new RiskLimit(
                 owner.scope(), id, type, symbol, counted(client, type, symbol, asset, value), burst, asset);
@@ -140,8 +130,7 @@ public final class RiskChanges
     public static String shares(final RiskLimit limit, final GavelClient client) throws InterruptedException
     {
         final boolean isRate = limit.type() == LimitType.ORDER_RATE;
-        if (!isRate && limit.type() != LimitType.MAX_OPEN_ORDERS || limit.value() <= 0 || !client.isSharded() ||
-            client.behaviourVersion() < Feature.SHARED_LIMITS.behaviour())
+        if (!isRate && limit.type() != LimitType.MAX_OPEN_ORDERS || limit.value() <= 0 || !client.isSharded())
         {
             return "";
         }

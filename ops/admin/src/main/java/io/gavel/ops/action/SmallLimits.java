@@ -37,7 +37,7 @@ public record SmallLimits(int shardCount)
             "participant " + Participants.shown(names, (int)limit.ownerId());
         if (limit.type() == LimitType.ORDER_RATE && limit.value() > 0 && limit.burst() < shardCount)
         {
-            return Optional.of("warning: from behaviour 17, " + owner + " can place orders on a shard only in its " +
+            return Optional.of("warning: " + owner + " can place orders on a shard only in its " +
                 "turn: raise the burst of its ORDER_RATE from " + limit.burst() + " to at least " + shardCount);
         }
         if (limit.type() != LimitType.MAX_OPEN_ORDERS || limit.value() <= 0 || limit.value() >= shardCount)

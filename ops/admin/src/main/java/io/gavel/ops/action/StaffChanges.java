@@ -4,14 +4,11 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.Staff;
 import io.gavel.client.StaffLogon;
 import io.gavel.ops.action.Change.Outcome;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.remote.VenueFile;
 import io.gavel.schema.LogonKind;
-import io.gavel.venue.Feature;
-import io.gavel.venue.SchemaVersion;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
@@ -23,10 +20,8 @@ public final class StaffChanges
     {
     }
 
-    /** Refuses a venue that has only passwords. */
     public static Staff list(final GavelClient client) throws InterruptedException
     {
-        Behaviours.require(client, SchemaVersion.numberOf(Feature.STAFF_LOGONS.behaviour()), "./gavel staff");
         return VenueOptions.await(client.operator().staff().list());
     }
 

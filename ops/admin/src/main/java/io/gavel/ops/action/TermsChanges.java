@@ -3,12 +3,10 @@ package io.gavel.ops.action;
 import io.gavel.client.GavelClient;
 import io.gavel.client.ParticipantTerms;
 import io.gavel.ops.action.Change.Outcome;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.venue.Lei;
 import io.gavel.venue.OrderParties.Term;
-import io.gavel.venue.SchemaVersion;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.EnumSet;
@@ -36,7 +34,6 @@ public final class TermsChanges
         final String what = lei.isEmpty() ? "no LEI" : "the LEI " + lei;
         return new Change(who.name() + " will have " + what + ".", List.of(), actor ->
         {
-            Behaviours.require(actor.client(), SchemaVersion.ORDER_PARTIES, "an LEI");
             final int id = (int)who.lookup().id(actor.client());
             actor.send(operator -> operator.setLei(id, lei));
             return new Outcome(document(of(actor.client(), id).orElseThrow()), who.name() + " has " + what);
@@ -49,7 +46,6 @@ public final class TermsChanges
         return new Change("The required terms of " + who.name() + " will be: " + words(terms) + ".",
             List.of("A new order that lacks one is rejected. Open orders stay."), actor ->
         {
-            Behaviours.require(actor.client(), SchemaVersion.ORDER_PARTIES, "a required term");
             final int id = (int)who.lookup().id(actor.client());
             actor.send(operator -> operator.requireTerms(id, terms));
             return new Outcome(document(of(actor.client(), id).orElseThrow()),
@@ -57,11 +53,10 @@ public final class TermsChanges
         });
     }
 
-    /** Empty where the venue has no such participant, or no terms yet. */
+    /** Empty where the venue has no such participant. */
     public static Optional<ParticipantTerms> of(final GavelClient client, final int participantId)
     {
-        return Behaviours.has(client, SchemaVersion.ORDER_PARTIES) ?
-            VenueOptions.join(client.directory().termsOf(participantId)) : Optional.empty();
+        return VenueOptions.join(client.directory().termsOf(participantId));
     }
 
     /** Reads {@link #LEI_FORM}, in whatever case and with spaces. None is empty. */

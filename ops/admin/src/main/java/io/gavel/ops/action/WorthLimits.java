@@ -7,14 +7,12 @@ import io.gavel.client.WorthLimit;
 import io.gavel.client.WorthUse;
 import io.gavel.engine.account.Ledger;
 import io.gavel.ops.action.Change.Outcome;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Spelling;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.Scope;
 import io.gavel.schema.WorthType;
 import io.gavel.venue.Asset;
-import io.gavel.venue.SchemaVersion;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -23,7 +21,6 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
 
 /** Sets and shows the limits over all instruments of a quote asset. */
 public final class WorthLimits
@@ -66,7 +63,6 @@ public final class WorthLimits
     public static void check(
         final GavelClient client, final WorthType type, final String asset, final BigDecimal amount)
     {
-        Behaviours.require(client, SchemaVersion.WORTH_LIMITS, type.name());
         final List<Asset> assets = VenueOptions.join(client.assets());
         check(assets.stream().filter(each -> each.symbol().equals(asset)).findAny().orElseThrow(
             () -> new IllegalArgumentException(Spelling.noAsset(asset, assets.stream().map(Asset::symbol)))), amount);
@@ -82,13 +78,6 @@ public final class WorthLimits
         }
     }
 
-    /** As {@link GavelClient#worthLimits}, but empty on a venue that has not activated them. */
-    public static CompletableFuture<List<WorthUse>> of(final GavelClient client, final int participantId)
-    {
-        return Behaviours.has(client, SchemaVersion.WORTH_LIMITS) ? client.worthLimits(participantId) :
-            CompletableFuture.completedFuture(List.of());
-    }
-
     /** Only those of one account, or of a participant as a whole. */
     public static List<WorthUse> of(final GavelClient client, final Scope scope, final long ownerId)
         throws InterruptedException
@@ -97,7 +86,7 @@ public final class WorthLimits
         final int participantId = scope != Scope.ACCOUNT ? (int)ownerId :
             VenueOptions.await(client.directory().accounts(ownerId - 1)).rows().stream().findFirst()
                 .map(AccountSummary::participantId).orElse(GavelOperator.NO_PARTICIPANT);
-        return VenueOptions.await(of(client, participantId))
+        return VenueOptions.await(client.worthLimits(participantId))
             .stream().filter(use -> use.limit().scope() == scope && use.limit().ownerId() == ownerId).toList();
     }
 

@@ -5,10 +5,8 @@ import io.gavel.client.AccountSummary;
 import io.gavel.client.DirectoryPage;
 import io.gavel.client.GavelClient;
 import io.gavel.engine.account.Ledger;
-import io.gavel.engine.rule.Limits;
 import io.gavel.ops.apply.Step.Id;
 import io.gavel.ops.apply.Step.Stage;
-import io.gavel.ops.cli.Pages;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.yaml.Entry;
@@ -54,16 +52,11 @@ final class Accounts implements Part
         this.client = client;
         this.people = people;
         this.assets = assets;
-        if (people.knowsAll())
-        {
-            learn(Pages.all(client.directory()::accounts).toList());
-        }
     }
 
     private void ask(final Collection<Integer> ownerIds)
     {
-        final List<Integer> unknown =
-            ownerIds.stream().filter(id -> !people.knowsAll() && askedOwners.add(id)).toList();
+        final List<Integer> unknown = ownerIds.stream().filter(askedOwners::add).toList();
         Part.askEach(unknown, id -> client.directory().accountsOf(id)).forEach(this::learn);
     }
 
@@ -168,10 +161,6 @@ final class Accounts implements Part
         if (before != null && !ids.containsKey(before))
         {
             throw entry.mistake("name", "there is no account " + before + ": put it before " + name);
-        }
-        if (people.knowsAll() && ids.size() >= Limits.ACCOUNTS_MAX)
-        {
-            throw entry.mistake(null, "a venue holds at most " + Limits.ACCOUNTS_MAX + " accounts");
         }
         final AccountStatus first = entry.choice("status", STATUSES, AccountStatus.VERIFIED) == AccountStatus.VERIFIED ?
             AccountStatus.VERIFIED : AccountStatus.PENDING;

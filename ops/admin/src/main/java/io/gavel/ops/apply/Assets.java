@@ -9,7 +9,6 @@ import io.gavel.ops.yaml.Entry;
 import io.gavel.symbols.OutsideIds;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
-import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.ShardMap;
 import io.gavel.venue.Symbols;
 
@@ -27,7 +26,6 @@ final class Assets implements Part
     // Both as the plan will leave them.
     private final Map<String, String> outsideIdBySymbol = new HashMap<>();
     private final Map<String, String> symbolByOutsideId = new HashMap<>();
-    private final int behaviour;
     private final GavelClient client;
     private final Placement placement;
     // What is listed or was can't move without cancelling orders.
@@ -38,7 +36,6 @@ final class Assets implements Part
     Assets(final GavelClient client) throws InterruptedException
     {
         this.client = client;
-        behaviour = client.behaviourVersion();
         placement = client.isSharded() ? client.shards().placement() : Placement.NONE;
         if (client.isSharded())
         {
@@ -59,24 +56,6 @@ final class Assets implements Part
             throw entry.expected(key, Symbols.RULE);
         }
         return entry.text(key);
-    }
-
-    /** Refuses a symbol that the venue does not take yet. */
-    void checkBehaviour(final Entry entry, final String symbol)
-    {
-        if (!Symbols.isPlain(symbol))
-        {
-            requireBehaviour(entry, "the symbol " + symbol);
-        }
-    }
-
-    private void requireBehaviour(final Entry entry, final String what)
-    {
-        final int needed = SchemaVersion.behaviourOf(SchemaVersion.ACTION_LOG);
-        if (behaviour < needed)
-        {
-            throw entry.mistake(null, what + " needs behaviour " + needed + ": run ./gavel activate " + needed);
-        }
     }
 
     @Override
@@ -179,7 +158,6 @@ final class Assets implements Part
         {
             return;
         }
-        requireBehaviour(entry, "an outside id");
         if (symbolByOutsideId.containsKey(id))
         {
             throw entry.mistake(null, id + " is the outside id of the asset " + symbolByOutsideId.get(id) + ", so " +
@@ -214,7 +192,6 @@ final class Assets implements Part
 
     void add(final Plan plan, final Entry entry, final String symbol, final int decimals)
     {
-        checkBehaviour(entry, symbol);
         if (assets.size() >= Limits.ASSETS_MAX)
         {
             throw entry.mistake(null, "a venue holds at most " + Limits.ASSETS_MAX + " assets");

@@ -1,10 +1,7 @@
 package io.gavel.ops.apply;
 
 import io.gavel.client.GavelClient;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.VenueCommand;
-import io.gavel.venue.Feature;
-import io.gavel.venue.SchemaVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,11 +28,6 @@ public final class ExportCommand extends VenueCommand
         output.refuseIf(sessions != null && !Files.isDirectory(sessions), "--fix-dir " + sessions + " is no directory");
         try (GavelClient client = venue.connectOperator(output))
         {
-            if (omitsCustomers)
-            {
-                Behaviours.require(
-                    client, SchemaVersion.numberOf(Feature.MANY_CUSTOMERS.behaviour()), "--no-customers");
-            }
             final Export export = new Export(client, sessions, !omitsCustomers);
             if (output.json())
             {

@@ -7,12 +7,9 @@ import io.gavel.client.GavelOperator;
 import io.gavel.ops.action.FeeTexts;
 import io.gavel.ops.apply.Step.Id;
 import io.gavel.ops.apply.Step.Stage;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.yaml.Entry;
 import io.gavel.schema.AccountStatus;
-import io.gavel.venue.Feature;
-import io.gavel.venue.SchemaVersion;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -58,13 +55,8 @@ final class Fees implements Part
     {
         plan.check(plan.file().root(), root ->
         {
-            // A venue of older rules can't list its fees, and still takes a file that has none.
-            if (root.text(MarketFile.FEE_ACCOUNT) != null || !plan.file().entries(Section.FEES).isEmpty() ||
-                !accounts.closing().isEmpty() || Behaviours.has(client, SchemaVersion.FUNDING))
-            {
-                ask();
-                planAccount(plan, root);
-            }
+            ask();
+            planAccount(plan, root);
         });
         plan.checkEach(Section.FEES, entry -> planRates(plan, entry));
         plan.noteOthers(Section.FEES, "fee class", rates.keySet());
@@ -124,7 +116,6 @@ final class Fees implements Part
         }
         if (rates.containsKey(title))
         {
-            plan.require(SchemaVersion.numberOf(Feature.PARTICIPANT_FEES.behaviour()), entry, "removing rates");
             plan.add(Stage.FEES, entry, "remove the rates of fee class " + title,
                 operator -> operator.ledger().removeFees(People.idOrNone(payer), Rates.feeClass(entry)));
         }
@@ -152,8 +143,7 @@ final class Fees implements Part
         {
             export.put(MarketFile.FEE_ACCOUNT, account);
         }
-        final boolean hasRebates = Behaviours.has(client, SchemaVersion.FUNDING);
         rates.values().forEach(each -> export.add(Section.FEES, each.feeClass(), payer(each), bps(each.makerRate()),
-            bps(each.takerRate()), bps(each.auctionRate()), hasRebates ? bps(each.makerRebateRate()) : null, null));
+            bps(each.takerRate()), bps(each.auctionRate()), bps(each.makerRebateRate()), null));
     }
 }

@@ -9,12 +9,10 @@ import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.action.StaffChanges;
 import io.gavel.ops.apply.Step.Id;
 import io.gavel.ops.apply.Step.Stage;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.yaml.Entry;
 import io.gavel.schema.Role;
 import io.gavel.venue.Asset;
-import io.gavel.venue.SchemaVersion;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -40,11 +38,8 @@ record Funding(GavelClient client, Assets assets, People people, Fees fees) impl
     private Map<String, FundingTerms> ask() throws InterruptedException
     {
         final Map<String, FundingTerms> terms = new LinkedHashMap<>();
-        if (Behaviours.has(client, SchemaVersion.FUNDING))
-        {
-            VenueOptions.await(client.funding().assets())
-                .forEach(each -> terms.put(each.asset().symbol(), each.terms()));
-        }
+        VenueOptions.await(client.funding().assets())
+            .forEach(each -> terms.put(each.asset().symbol(), each.terms()));
         return terms;
     }
 
@@ -81,7 +76,6 @@ record Funding(GavelClient client, Assets assets, People people, Fees fees) impl
     /** @param known null where the asset has no terms yet. */
     private Optional<Changed> changed(final Plan plan, final Entry entry, final FundingTerms known)
     {
-        plan.require(SchemaVersion.FUNDING, entry, "funding");
         final Asset asset = assets.named(entry, "asset", entry.text("asset"));
         plan.once(entry, "the funding of " + asset.symbol());
         final FundingTerms now = known == null ? FundingTexts.defaults(asset.symbol()) : known;

@@ -39,7 +39,7 @@ record Growth(Plan plan)
             case "assets" -> count(Stage.ASSETS);
             case "instruments", "instrument_ids" -> count(Stage.LISTINGS);
             case "participants" ->
-                count(Stage.PARTICIPANTS) + (plan.addsMembers && plan.hasReserve() ? Limits.STAFF_RESERVE : 0);
+                count(Stage.PARTICIPANTS) + (plan.addsMembers ? Limits.STAFF_RESERVE : 0);
             case "accounts" -> count(Stage.ACCOUNTS);
             case "balances" -> count(Stage.BALANCES);
             case "account_limits", "participant_limits" -> plan.newLimits;
@@ -50,7 +50,7 @@ record Growth(Plan plan)
     // Staff always has room, but takes that of the members and accounts that follow it.
     private long referenceBytes()
     {
-        final boolean isOnlyStaff = plan.hasReserve() && !plan.addsMembers && count(Stage.ACCOUNTS) == 0;
+        final boolean isOnlyStaff = !plan.addsMembers && count(Stage.ACCOUNTS) == 0;
         return count(Stage.ASSETS) * Table.ASSET_BYTES + count(Stage.OUTSIDE_IDS) * Table.OUTSIDE_ID_BYTES +
             count(Stage.LISTINGS) * Table.INSTRUMENT_BYTES + count(Stage.ACCOUNTS) * Table.ACCOUNT_BYTES +
             plan.newTerms * Table.PARTICIPANT_TERMS_BYTES +

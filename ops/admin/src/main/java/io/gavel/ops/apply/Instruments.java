@@ -232,7 +232,6 @@ final class Instruments implements Part
     private void renew(final Plan plan, final Entry entry, final Listing listing, final TradingState now)
     {
         final String symbol = listing.symbol();
-        assets.checkBehaviour(entry, symbol);
         if (++ids > Limits.INSTRUMENTS_MAX)
         {
             throw entry.mistake(null, "a venue holds at most " + Limits.INSTRUMENTS_MAX + " listings");

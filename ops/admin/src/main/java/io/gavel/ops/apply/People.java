@@ -9,7 +9,6 @@ import io.gavel.client.ParticipantTerms;
 import io.gavel.client.StaffLogon;
 import io.gavel.engine.capacity.Reserve;
 import io.gavel.engine.participant.StaffLogons;
-import io.gavel.engine.rule.Limits;
 import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.action.TermsChanges;
 import io.gavel.ops.apply.Step.Id;
@@ -18,10 +17,7 @@ import io.gavel.ops.cli.Pages;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.yaml.Entry;
 import io.gavel.schema.Role;
-import io.gavel.venue.Feature;
 import io.gavel.venue.OrderParties.Term;
-import io.gavel.venue.Roles;
-import io.gavel.venue.SchemaVersion;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -43,8 +39,6 @@ final class People implements Part
 
     private final int ownId;
     private final DirectoryDesk directory;
-    // A venue without indexes has few enough.
-    private final boolean knowsAll;
     private final Set<String> askedNames = new HashSet<>();
     // As the venue has them.
     private final Map<Integer, String> namesById = new TreeMap<>();
@@ -63,19 +57,9 @@ final class People implements Part
     {
         ownId = client.participantId();
         directory = client.directory();
-        knowsAll = client.behaviourVersion() < Feature.MANY_CUSTOMERS.behaviour();
-        if (knowsAll)
-        {
-            Pages.<Participant>all(directory::participants).forEach(this::learn);
-        }
         // This refuses a sender who is not of the staff.
         name(ownId);
         Pages.all(directory::terms).forEach(each -> termsByName.put(each.name(), each));
-    }
-
-    boolean knowsAll()
-    {
-        return knowsAll;
     }
 
     /** Those of the venue that were asked for so far. */
@@ -109,7 +93,7 @@ final class People implements Part
     void ask(final List<String> names)
     {
         final List<String> unknown =
-            names.stream().filter(name -> !knowsAll && !people.containsKey(name) && askedNames.add(name)).toList();
+            names.stream().filter(name -> !people.containsKey(name) && askedNames.add(name)).toList();
         Part.askEach(unknown, name -> directory.participants(name, DirectoryPage.NO_CURSOR)
             .thenApply(page -> page.rows().stream().filter(each -> each.name().equalsIgnoreCase(name)).toList()))
             .forEach(alike -> alike.forEach(this::learn));
@@ -202,10 +186,6 @@ final class People implements Part
         {
             throw entry.mistake("name", name + " differs from the participant " + alike + " only by case");
         }
-        if (knowsAll && people.size() >= Limits.PARTICIPANTS_MAX)
-        {
-            throw entry.mistake(null, "a venue holds at most " + Limits.PARTICIPANTS_MAX + " participants");
-        }
         final Role wanted = entry.choice("role", ROLES, Role.TRADER);
         final Person of = wanted == Role.DROP_COPY_READER ? find(entry.required("of")) : null;
         final Role role = wanted == Role.DROP_COPY_READER && of == null ? Role.MARKET_DATA_READER : wanted;
@@ -222,10 +202,6 @@ final class People implements Part
     {
         final Person now = people.get(name);
         final Role role = entry.choice("role", ROLES, now.role);
-        if (Roles.isOutsideSystem(role))
-        {
-            plan.require(SchemaVersion.FUNDING, entry, "the role " + role);
-        }
         final boolean isReader = role == Role.DROP_COPY_READER;
         final String of = entry.text("of", isReader ? now.of : null);
         if (isReader == (of == null))
@@ -265,7 +241,6 @@ final class People implements Part
             words.isEmpty() ? Set.of() : TermsChanges.parseTerms(String.join(" ", words));
         if (now == NO_TERMS && !(lei.isEmpty() && terms.isEmpty()))
         {
-            plan.require(SchemaVersion.ORDER_PARTIES, entry, "an LEI or a required term");
             plan.newTerms++;
         }
         if (!lei.equals(now.lei()))
@@ -306,10 +281,7 @@ final class People implements Part
             }));
             return;
         }
-        if (!knowsAll)
-        {
-            Pages.all(directory::members).forEach(this::learn);
-        }
+        Pages.all(directory::members).forEach(this::learn);
         ask(List.copyOf(termsByName.keySet()));
         for (final String name : namesById.values())
         {

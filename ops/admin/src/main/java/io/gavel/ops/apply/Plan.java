@@ -5,14 +5,12 @@ import io.gavel.client.GavelException;
 import io.gavel.client.GavelOperator;
 import io.gavel.format.Directories;
 import io.gavel.ops.apply.Step.Stage;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.WaitingChanges;
 import io.gavel.ops.yaml.Entry;
 import io.gavel.ops.yaml.Mistake;
 import io.gavel.venue.Feature;
-import io.gavel.venue.SchemaVersion;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -97,14 +95,9 @@ public final class Plan
         return this;
     }
 
-    boolean hasReserve()
-    {
-        return has(Feature.EXIT_RESERVE);
-    }
-
     boolean has(final Feature feature)
     {
-        return behaviour >= feature.behaviour();
+        return feature.isIn(behaviour);
     }
 
     MarketFile file()
@@ -152,12 +145,13 @@ public final class Plan
         }
     }
 
-    /** Refuses what came with a {@link SchemaVersion} that the venue has not activated. */
-    void require(final int version, final Entry entry, final String what)
+    /** Refuses what the venue has not activated, before anything is changed. */
+    void require(final Feature feature, final Entry entry, final String what)
     {
-        if (behaviour < SchemaVersion.behaviourOf(version))
+        if (!has(feature))
         {
-            throw entry.mistake(null, Behaviours.needed(version, what));
+            throw entry.mistake(null,
+                what + " needs behaviour " + feature.behaviour() + ": run ./gavel activate " + feature.behaviour());
         }
     }
 

@@ -4,7 +4,6 @@ import io.gavel.client.FeeRates;
 import io.gavel.client.GavelOperator;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.ops.yaml.Entry;
-import io.gavel.venue.SchemaVersion;
 
 import java.math.BigDecimal;
 
@@ -41,10 +40,6 @@ final class Rates
         }
         final int maker = millionths(entry, MAKER, now == null ? 0 : now.makerRate());
         final int rebate = millionths(entry, REBATE, now == null ? 0 : now.makerRebateRate());
-        if (rebate > 0)
-        {
-            plan.require(SchemaVersion.FUNDING, entry, "a rebate");
-        }
         if (maker > 0 && rebate > 0)
         {
             throw entry.mistake(null, "a maker would pay " + bps(maker) + " and earn " + bps(rebate) +

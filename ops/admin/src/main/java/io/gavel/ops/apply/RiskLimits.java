@@ -18,8 +18,8 @@ import io.gavel.schema.LimitType;
 import io.gavel.schema.Scope;
 import io.gavel.schema.WorthType;
 import io.gavel.venue.Asset;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Listing;
-import io.gavel.venue.SchemaVersion;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -149,7 +149,7 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
 
     private Stream<WorthLimit> allWorths()
     {
-        return VenueOptions.join(WorthLimits.of(client, GavelOperator.NO_PARTICIPANT)).stream().map(WorthUse::limit);
+        return VenueOptions.join(client.worthLimits(GavelOperator.NO_PARTICIPANT)).stream().map(WorthUse::limit);
     }
 
     /** The amounts of each owner's worth limits by their titles. */
@@ -168,7 +168,6 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
     private void planWorth(final Plan plan, final Entry entry, final Owner owner, final WorthType type,
         final Map<String, BigDecimal> amounts, final Warnings warnings)
     {
-        plan.require(SchemaVersion.WORTH_LIMITS, entry, type.name());
         if (entry.text("symbol") != null || entry.text("burst") != null)
         {
             throw entry.mistake(null, type + " is for all instruments of a quote asset, and takes no symbol or burst");
@@ -323,7 +322,7 @@ record RiskLimits(GavelClient client, Assets assets, Instruments instruments, Pe
         {
             if (asset != null)
             {
-                plan.require(RiskChanges.CURRENCIES_VERSION, entry, "a notional for each instrument");
+                plan.require(Feature.LIMIT_CURRENCIES, entry, "a notional for each instrument");
             }
             final String sentence = !isSet ? "take " + title + " away" : "set " + ofAll + " to " +
                 new LimitUnits(List.of(assets.named(entry, "asset", asset))).text(type, value);

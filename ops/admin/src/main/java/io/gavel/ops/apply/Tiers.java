@@ -6,11 +6,9 @@ import io.gavel.client.FeeTiers;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.action.FeeTexts;
 import io.gavel.ops.apply.Step.Stage;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.yaml.Entry;
 import io.gavel.venue.Asset;
-import io.gavel.venue.SchemaVersion;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -41,7 +39,7 @@ final class Tiers implements Part
 
     private FeeTiers ask() throws InterruptedException
     {
-        return Behaviours.has(client, SchemaVersion.FUNDING) ? VenueOptions.await(client.feeTiers()) : FeeTiers.NONE;
+        return VenueOptions.await(client.feeTiers());
     }
 
     private static String title(final BigDecimal volume, final int feeClass)
@@ -94,7 +92,6 @@ final class Tiers implements Part
     /** @param before the asset of the venue's tiers; null where it has none. */
     private void planTable(final Plan plan, final Entry first, final String before)
     {
-        plan.require(SchemaVersion.FUNDING, first, "a fee tier");
         final Entry root = plan.file().root();
         final String symbol = root.text(MarketFile.TIER_ASSET, before);
         final Asset asset = symbol == null ? null : assets.named(root, MarketFile.TIER_ASSET, symbol);

@@ -260,7 +260,7 @@ public final class VenueOptions
         return participant == null ? otherwise : participant;
     }
 
-    /** An operator's credentials for the archives; none where no password is known, which a strict venue refuses. */
+    /** An operator's credentials for the archives; none where no password is known, which they refuse. */
     public ArchiveCredentials operatorCredentials(final Output output) throws IOException
     {
         final String name = operatorName(output);

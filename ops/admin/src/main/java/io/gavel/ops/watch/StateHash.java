@@ -38,11 +38,10 @@ public record StateHash(VenueStatus status, String hash, long eventSeq)
         return await(members, AdminReports.accepted(send(client, client.operator().because("compare nodes"))), timeout);
     }
 
-    /** Asks for a hash by a client's desk: in the background where the venue has activated that. */
+    /** Asks for a hash by a client's desk: in the background, which not every old release has. */
     public static CompletableFuture<AdminReport> send(final GavelClient client, final GavelOperator desk)
     {
-        return client.behaviourVersion() >= Feature.BACKGROUND_HASH.behaviour() ?
-            desk.hashStateInBackground() : desk.hashState();
+        return Feature.mustActivate(client.behaviourVersion()) ? desk.hashState() : desk.hashStateInBackground();
     }
 
     /**

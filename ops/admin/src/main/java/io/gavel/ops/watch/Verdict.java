@@ -103,7 +103,7 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
             consumers(sample), gateways(sample), masterKey(sample), groups(sample),
             ProcessFindings.of(sample), errors(sample),
             reporterDisks(sample), NetworkFindings.standby(sample),
-            certificates(sample), notifiers(sample), builds(sample), UpgradeFindings.of(sample), strictness(sample))
+            certificates(sample), notifiers(sample), builds(sample), UpgradeFindings.of(sample))
             .flatMap(found -> found).toList();
         if (findings.isEmpty())
         {
@@ -346,14 +346,6 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
         return sample.gateways().stream().filter(gateway -> !gateway.notifierWarning().isEmpty())
             .map(gateway -> warning("Notifications are late.",
                 "The " + gateway.name() + " says that " + gateway.notifierWarning() + ".", NOTIFIER_MEND));
-    }
-
-    private static Stream<Verdict> strictness(final Sample sample)
-    {
-        final OldCallers old = OldCallers.of(sample.status());
-        // Below a worse finding, only the reason is shown.
-        return !old.areServed() ? Stream.empty() :
-            Stream.of(warning(OldCallers.HARM, "Strict is off. " + old.who(), old.nextStep()));
     }
 
     private static Stream<Verdict> errors(final Sample sample)

@@ -24,7 +24,7 @@ record Action(String name, String title, Role role, List<Field> fields, @JsonIgn
 {
     // What stops trading or takes access away is not here: it must never wait for a provider or a phone.
     static final Set<String> MOVING_MONEY_OR_GIVING_ACCESS = Set.of("approve-withdrawal", "end-staffs-wait", "pay-debt",
-        "write-off-debt", "dividend", "split", "bust", "correct", "password", "role", "enable", "strict-off",
+        "write-off-debt", "dividend", "split", "bust", "correct", "password", "role", "enable",
         "reset-factor", "add-trader", "add-key", "add-custodian", "deposit", "take-withdrawal", "complete-withdrawal",
         "funding-terms", "set-fees", "remove-fees", "fee-account", "confirm-proposal", "two-person-on",
         "two-person-off");

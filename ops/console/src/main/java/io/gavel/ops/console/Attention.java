@@ -10,8 +10,6 @@ import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
 import io.gavel.http.ApiException;
 import io.gavel.ops.action.PaymentList;
-import io.gavel.ops.action.ProposalChanges;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.console.Cell.Tone;
@@ -20,7 +18,6 @@ import io.gavel.ops.watch.Verdict;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.Scope;
-import io.gavel.venue.SchemaVersion;
 import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
@@ -103,15 +100,9 @@ final class Attention
             // The page is needed most when the venue has just stopped, so it does not wait long for a first answer.
             halts(call.client().tradingStates().copy().orTimeout(FIRST_ANSWER_SECONDS, TimeUnit.SECONDS).join());
             killSwitches(venue);
-            if (Behaviours.has(call.client(), SchemaVersion.FUNDING))
-            {
-                withdrawals();
-            }
+            withdrawals();
             debts();
-            if (Behaviours.has(call.client(), ProposalChanges.VERSION))
-            {
-                proposals();
-            }
+            proposals();
         }
         catch (final CompletionException | GavelException | ApiException | CommandFailure e)
         {
@@ -211,7 +202,6 @@ final class Attention
         }
     }
 
-    // One page only: a venue before behaviour 18 would read all accounts.
     private void debts()
     {
         final DirectoryPage<AccountSummary> debtors =

@@ -109,16 +109,7 @@ final class ClusterView implements View
         backup(page.panel("Backup").half(), sample, cluster.id());
         snapshots(page.panel("Snapshots"), sample, shard);
         logSearch(page, shard).note("Leave the words out to see the newest commands.");
-        oldCallers(page.panel("Old callers"), venue);
         return page;
-    }
-
-    private static void oldCallers(final Page.Panel panel, final Sample venue)
-    {
-        panel.buttons(OverviewView.servesOldCallers(venue) ? OverviewView.STRICT_ON : OverviewView.STRICT_OFF)
-            .note("A strict venue refuses callers that do not prove who they are, as programs of release 0.1.0 " +
-            "don't. If it serves them, whoever reaches a node can act in their names. Keep the venue strict, " +
-            "unless you still run such a program.");
     }
 
     private static void nodes(final Page.Panel panel, final Sample sample, final Integer shard)

@@ -62,7 +62,7 @@ public final class Console implements Monitored, AutoCloseable
     {
         public VenueFile venue;
 
-        /** By what the audit trail reads the events. A strict venue needs them. */
+        /** By what the audit trail reads the events. */
         public ArchiveCredentials follower = ArchiveCredentials.NONE;
         /** Of the audit trail; made where it is not there. */
         public Path directory;

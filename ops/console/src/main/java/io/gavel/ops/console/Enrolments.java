@@ -5,10 +5,8 @@ import io.gavel.client.StaffDesk;
 import io.gavel.client.StaffLogon;
 import io.gavel.factor.FactorStore;
 import io.gavel.http.ApiException;
-import io.gavel.schema.LogonKind;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Epochs;
-import io.gavel.venue.Feature;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -107,7 +105,7 @@ final class Enrolments
             @Override
             public boolean renewsIdOnRecovery()
             {
-                return isVenueThere && console.has(Feature.RENEWED_FACTOR_IDS);
+                return isVenueThere;
             }
 
             @Override
@@ -145,8 +143,7 @@ final class Enrolments
         {
             table.delete(name, next.enrolment());
         }
-        ApiException.check(report.rejectReason() != RejectReason.INVALID_ROLE, logon.kind() == LogonKind.PROVIDER ?
-            "fresh.proof=factor needs behaviour 22: have an operator run ./gavel activate 22" :
+        ApiException.check(report.rejectReason() != RejectReason.INVALID_ROLE,
             "the first operator must change the password that the nodes' configuration gave him first");
         OwnLogon.result(report);
         onTaken(name, next.enrolment(), report);

@@ -7,12 +7,8 @@ import io.gavel.client.LedgerDesk;
 import io.gavel.client.Participant;
 import io.gavel.http.ApiException;
 import io.gavel.ops.action.FeeTexts;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Pages;
 import io.gavel.ops.cli.Participants;
-import io.gavel.ops.console.Cell.Tone;
-import io.gavel.venue.Feature;
-import io.gavel.venue.SchemaVersion;
 
 import java.util.List;
 import java.util.Map;
@@ -42,11 +38,6 @@ final class FeesView implements View
     {
         final GavelClient client = call.client();
         final Page page = new Page(title(), 30);
-        if (!Behaviours.has(client, SchemaVersion.UNATTENDED))
-        {
-            return page.banner(Tone.PLAIN, "The venue can't list its fees yet.",
-                List.of(Behaviours.needed(SchemaVersion.UNATTENDED, "That")));
-        }
         final long accountId = Call.await(client.operator().ledger().feeAccountId());
         final List<FeeRates> first = Pages.all(client.operator().ledger()::feeRates).limit(ROWS + 1).toList();
         final Map<Integer, String> names = Participants.names(client);
@@ -57,15 +48,11 @@ final class FeesView implements View
             .fact("Fee account", accountId == 0 ? null : accountId);
         first.stream().limit(ROWS).forEach(each -> row(rates, names.getOrDefault(each.participantId(), "Everybody"),
             each, FeeActions.button(each, names.get(each.participantId()))));
-        final FeeTiers tiers =
-            Behaviours.has(client, SchemaVersion.FUNDING) ? Call.await(client.feeTiers()) : FeeTiers.NONE;
+        final FeeTiers tiers = Call.await(client.feeTiers());
         final Page.Panel panel = table(page, "Tiers", "#From a volume of").empty("None. The market file sets them.")
             .note(tiers.asset() == null ? null : "By the " + tiers.asset() + " traded in the last 30 days.");
         tiers.rows().forEach(tier -> row(panel, tier.volume(), tier.rates()));
-        if (client.behaviourVersion() >= Feature.PARTICIPANT_FEES.behaviour())
-        {
-            trader(page, call);
-        }
+        trader(page, call);
         return page;
     }
 

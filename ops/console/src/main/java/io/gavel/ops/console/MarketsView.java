@@ -14,7 +14,6 @@ import io.gavel.ops.remote.VenueFile;
 import io.gavel.schema.TradingPhase;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
-import io.gavel.venue.SchemaVersion;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -150,11 +149,6 @@ record MarketsView(VenueFile venue) implements View
     {
         final Page.Panel panel = page.panel("The day");
         final Cell close = Cell.button("End the day", "close-day");
-        if (client.behaviourVersion() < SchemaVersion.behaviourOf(SchemaVersion.UNATTENDED))
-        {
-            panel.fact("Without a calendar it ends", "By hand").buttons(close);
-            return;
-        }
         final DayRoll roll = Call.await(client.dayRoll()).orElse(null);
         panel.fact("Without a calendar it ends", roll == null ? "By hand" : "At " + roll.time() + " " + roll.zone())
             .buttons(close, roll == null ? Cell.button("Set the roll", "day-roll") :

@@ -153,7 +153,7 @@ final class NodeActions
     {
         final Members members = cluster.status().members();
         return new Plan("Every node hashes its state at one position of the log, and the hashes are compared.",
-            List.of("Answers pause as for a snapshot; before behaviour 19, until all is hashed."), null, () ->
+            List.of("Answers pause as for a snapshot."), null, () ->
             {
                 call.done(StateHash.send(call.client(), call.operator()));
                 final StateHash hash = StateHash.await(members, call.report(), NODES_TIMEOUT);

@@ -1,16 +1,12 @@
 package io.gavel.ops.console;
 
-import io.gavel.http.ApiException;
-import io.gavel.ops.action.AccessChanges;
 import io.gavel.ops.console.Cell.Tone;
 import io.gavel.ops.remote.NodeStatus;
 import io.gavel.ops.remote.VenueFile;
-import io.gavel.ops.watch.OldCallers;
 import io.gavel.ops.watch.ProcessHealth;
 import io.gavel.ops.watch.Sample;
 import io.gavel.ops.watch.VenueWatch;
 import io.gavel.ops.watch.Verdict;
-import io.gavel.schema.Role;
 import tools.jackson.databind.JsonNode;
 
 import java.net.URI;
@@ -21,8 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -33,9 +27,6 @@ import java.util.stream.Stream;
 /** How the venue is, and was. One watch serves all browsers, and goes on while nobody looks. */
 final class OverviewView implements View
 {
-    static final Cell STRICT_ON = Cell.button("Make the venue strict", "strict-on");
-    static final Cell STRICT_OFF = Cell.button("Serve callers without proof", "strict-off");
-
     private static final long CHARTED_SECONDS = TimeUnit.MINUTES.toSeconds(15);
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(15);
 
@@ -109,50 +100,12 @@ final class OverviewView implements View
     }
 
     @Override
-    public List<Action> actions()
-    {
-        return List.of(
-            new Action(STRICT_ON.action(), STRICT_ON.text(), Role.OPERATOR, List.of(), call -> strict(call, true)),
-            new Action(STRICT_OFF.action(), STRICT_OFF.text(), Role.OPERATOR, List.of(), call -> strict(call, false)));
-    }
-
-    private Action.Plan strict(final Call call, final boolean isStrict)
-    {
-        final List<Sample> shards = freshSample().clusters();
-        final SortedMap<Integer, Action.Plan> plans = new TreeMap<>();
-        // Each shard has its own setting. One that does not answer may not have the wanted one.
-        for (int id = 0; id < shards.size() && shards.size() > 1; id++)
-        {
-            if (shards.get(id).leader().isEmpty() || OldCallers.of(shards.get(id).status()).areServed() == isStrict)
-            {
-                plans.put(id, strict(call.on(id), shards.get(id), isStrict));
-            }
-        }
-        return plans.isEmpty() ? strict(call, shards.get(0), isStrict) : Action.Plan.onEach(plans);
-    }
-
-    private static Action.Plan strict(final Call call, final Sample cluster, final boolean isStrict)
-    {
-        final OldCallers old = OldCallers.of(cluster.status());
-        if (old.objection().isPresent())
-        {
-            throw ApiException.invalidParameter(old.objection().get());
-        }
-        return call.plan(AccessChanges.strict(old, isStrict), isStrict ? "strict on" : "strict off",
-            outcome -> outcome);
-    }
-
-    @Override
     public Page page(final Call call) throws InterruptedException
     {
         final Sample sample = sample();
         final Page page = new Page(title(), 2);
         addFault(page, sample);
         Attention.of(call, sample, backup).addTo(page, sample.verdict());
-        if (servesOldCallers(sample))
-        {
-            page.buttons(STRICT_ON);
-        }
         final List<Sample> shards = sample.clusters();
         ShardsPanel.add(page, sample);
         nodes(page.panel(shards.size() == 1 ? "Nodes" : "Nodes of shard 0"), sample);
@@ -202,11 +155,6 @@ final class OverviewView implements View
         }
         panel.row(name, Cell.badge(words(gateway.state()), gateway.isStale() ? Tone.WARN : Tone.GOOD),
             Units.count(gateway.eventSeq()), Units.count(gateway.lagEvents()), Units.span(gateway.lagMs()));
-    }
-
-    static boolean servesOldCallers(final Sample venue)
-    {
-        return venue.clusters().stream().anyMatch(shard -> OldCallers.of(shard.status()).areServed());
     }
 
     /** Adds the verdict if it has found a fault, with a button for each node that is to be started. */

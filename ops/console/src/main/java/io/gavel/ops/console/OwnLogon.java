@@ -7,7 +7,6 @@ import io.gavel.http.ApiException;
 import io.gavel.ops.cli.Rejections;
 import io.gavel.schema.LogonKind;
 import io.gavel.venue.Epochs;
-import io.gavel.venue.Feature;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -73,12 +72,6 @@ final class OwnLogon implements AutoCloseable
         final GavelClient client = self.clientOfAnyShard();
 
         return (client.isSharded() ? client.shard(0) : client).epochs();
-    }
-
-    /** Whether the venue's rules have a feature, as far as it has told. */
-    boolean has(final Feature feature)
-    {
-        return self.clientOfAnyShard().behaviourVersion() >= feature.behaviour();
     }
 
     /** The result of a command. Throws 403 where the venue has rejected it. */

@@ -14,15 +14,12 @@ import io.gavel.http.ApiException;
 import io.gavel.ops.action.RiskChanges;
 import io.gavel.ops.action.TermsChanges;
 import io.gavel.ops.action.WorthLimits;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.console.Cell.Tone;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
-import io.gavel.venue.Feature;
 import io.gavel.venue.Roles;
-import io.gavel.venue.SchemaVersion;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -104,7 +101,6 @@ final class ParticipantsView implements View
     private static boolean hasFactor(final GavelClient client, final Participant participant)
     {
         return Permissions.seesAll(participant.role()) &&
-            Behaviours.has(client, SchemaVersion.numberOf(Feature.STAFF_LOGONS.behaviour())) &&
             Call.await(client.operator().staff().find(participant.participantId()))
             .filter(logon -> logon.factorId() != 0).isPresent();
     }
@@ -171,7 +167,7 @@ final class ParticipantsView implements View
     {
         final Page.Panel panel = page.panel("Worth limits").columns("Account", "Limit", "Used")
             .buttons(Cell.button("Set a worth limit", "worth-limit", "participant", participant.name()));
-        final List<WorthUse> uses = Call.await(WorthLimits.of(client, participant.participantId()));
+        final List<WorthUse> uses = Call.await(client.worthLimits(participant.participantId()));
         uses.stream().sorted(Comparator.comparing(use -> use.limit().scope() == Scope.ACCOUNT)).limit(ROWS)
             .forEach(use -> WorthLimits.rows(use).forEach(row ->
             panel.row(use.limit().scope() == Scope.ACCOUNT ? use.limit().ownerId() : "All", row.get(0), row.get(1))));

@@ -5,13 +5,11 @@ import io.gavel.http.ApiException;
 import io.gavel.ops.action.Change;
 import io.gavel.ops.action.FundingChanges;
 import io.gavel.ops.action.FundingTermsChanges;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.console.Action.Plan;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.Role;
 import io.gavel.venue.Asset;
-import io.gavel.venue.SchemaVersion;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -106,7 +104,6 @@ final class PaymentActions
 
     private static Payment payment(final Call call)
     {
-        Behaviours.require(call.client(), SchemaVersion.FUNDING, "funding");
         return Call.await(call.client().funding().payment(call.number(PAYMENT, 1, Long.MAX_VALUE)));
     }
 

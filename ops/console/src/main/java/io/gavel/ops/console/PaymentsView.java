@@ -13,7 +13,6 @@ import io.gavel.ops.action.Change;
 import io.gavel.ops.action.FundingChanges;
 import io.gavel.ops.action.FundingTexts;
 import io.gavel.ops.action.PaymentList;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.console.Action.Plan;
 import io.gavel.ops.console.Cell.Tone;
@@ -21,7 +20,6 @@ import io.gavel.reporter.Reports;
 import io.gavel.reporter.serve.LedgerPayments;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.Role;
-import io.gavel.venue.SchemaVersion;
 
 import java.time.Instant;
 import java.util.List;
@@ -62,11 +60,6 @@ final class PaymentsView implements View
     public Page page(final Call call) throws InterruptedException
     {
         final Page page = new Page(title(), 10);
-        if (!Behaviours.has(call.client(), SchemaVersion.FUNDING))
-        {
-            return page.banner(Tone.PLAIN, "The venue has no funding yet.",
-                List.of(Behaviours.needed(SchemaVersion.FUNDING, "It")));
-        }
         page.buttons(Cell.button("Book a deposit", "deposit"));
         final FundingDesk desk = call.client().funding();
         final Map<Integer, String> names = Participants.names(call.client());
@@ -88,9 +81,7 @@ final class PaymentsView implements View
             return;
         }
         page.banner(Tone.WARN, "Withdrawals wait since a restore.", List.of(
-            Behaviours.has(call.client(), SchemaVersion.OWNED_PAYMENTS) ?
-            "Decline those that must not be paid, and book what staff has paid by hand. Approvals wait." :
-            "Nobody can approve or decline them until the custodian has reconciled."));
+            "Decline those that must not be paid, and book what staff has paid by hand. Approvals wait."));
         final Page.Panel panel = page.panel("After the restore").columns("Asset", "Withdrawals", "");
         for (final FundedAsset each : assets)
         {

@@ -10,15 +10,13 @@ import io.gavel.client.LogonRefusedException;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.client.Staff;
 import io.gavel.client.StaffLogon;
-import io.gavel.venue.Feature;
+import io.gavel.client.query.Futures;
 import io.gavel.engine.admin.Permissions;
 import io.gavel.http.ApiException;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;
 import io.gavel.venue.ArchiveCredentials;
-import io.gavel.venue.SchemaVersion;
 import org.agrona.CloseHelper;
 
 import java.util.concurrent.CompletableFuture;
@@ -152,16 +150,18 @@ final class Person implements AutoCloseable, ConnectionListener
     // The venue also takes a pass for the command line, and a program's password. Neither proves a person.
     private void checkPasswordIsEnough(final GavelClient connected)
     {
-        if (Behaviours.has(connected, SchemaVersion.numberOf(Feature.STAFF_LOGONS.behaviour())))
+        final Staff staff = Call.await(Futures.untilActivated(connected.operator().staff().list(),
+            () -> CompletableFuture.completedFuture(null)));
+        if (staff == null)
         {
-            final Staff staff = Call.await(connected.operator().staff().list());
-            for (final StaffLogon logon : staff.logons().stream().filter(each -> each.name().equals(name)).toList())
+            return;
+        }
+        for (final StaffLogon logon : staff.logons().stream().filter(each -> each.name().equals(name)).toList())
+        {
+            kind = logon.kind();
+            if (logon.needsPass() || kind == LogonKind.SERVICE && staff.isDemanded())
             {
-                kind = logon.kind();
-                if (logon.needsPass() || kind == LogonKind.SERVICE && staff.isDemanded())
-                {
-                    revoke();
-                }
+                revoke();
             }
         }
     }

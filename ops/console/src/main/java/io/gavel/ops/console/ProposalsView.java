@@ -4,10 +4,8 @@ import io.gavel.client.Proposal;
 import io.gavel.client.Proposals;
 import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.action.ProposalText;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.console.Action.Plan;
-import io.gavel.ops.console.Cell.Tone;
 import io.gavel.schema.Role;
 
 import java.util.List;
@@ -40,11 +38,6 @@ final class ProposalsView implements View
     public Page page(final Call call) throws InterruptedException
     {
         final Page page = new Page(title(), 10);
-        if (!Behaviours.has(call.client(), ProposalChanges.VERSION))
-        {
-            return page.banner(Tone.PLAIN, "The venue has no two-person control yet.",
-                List.of(Behaviours.needed(ProposalChanges.VERSION, "It")));
-        }
         final Proposals proposals = ProposalChanges.list(call.client());
         final ProposalText text = new ProposalText(call.client());
         final List<Integer> away = call.outOfReach();

@@ -127,7 +127,7 @@ final class ProviderCheck
         if (settings.asksFactor)
         {
             note("fresh proof", Level.NOTE,
-                "is left to the console's second factors, which need --factor-key-file and behaviour 22");
+                "is left to the console's second factors, which need --factor-key-file");
             return;
         }
         passes("fresh proof", () ->

@@ -3,10 +3,8 @@ package io.gavel.ops.venue;
 import io.gavel.client.Courier;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
-import io.gavel.engine.rule.Behaviour;
 import io.gavel.ops.action.ProposalChanges;
 import io.gavel.ops.cli.AdminReports;
-import io.gavel.ops.cli.Behaviours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.FillLogons;
@@ -16,9 +14,7 @@ import io.gavel.ops.remote.Patience;
 import io.gavel.ops.remote.VenueFile;
 import io.gavel.schema.LogonKind;
 import io.gavel.schema.Role;
-import io.gavel.venue.Feature;
 import io.gavel.venue.Members;
-import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.ShardMap;
 import org.agrona.CloseHelper;
 
@@ -157,7 +153,7 @@ final class FolderShards implements AutoCloseable
                     join(client, courier, shard.getKey());
                 }
                 // Only now, as a shard that can't be filled must not stop the venue.
-                if (shard.getKey() == 1 && !lease.isZero() && Behaviours.has(client, SchemaVersion.LEASES))
+                if (shard.getKey() == 1 && !lease.isZero())
                 {
                     AdminReports.accepted(client.operator().because("shards begin").shards().setLease(lease));
                 }
@@ -219,11 +215,6 @@ final class FolderShards implements AutoCloseable
 
     private void add(final GavelClient client, final int shardId) throws InterruptedException
     {
-        if (client.behaviourVersion() < Behaviour.NINTH)
-        {
-            throw new CommandFailure("the venue follows behaviour " + client.behaviourVersion() + ", and shards need " +
-                Behaviour.NINTH + ": see ./gavel activate");
-        }
         final FolderVenue shard = venues.get(shardId);
         shard.awaitNodes(leaderTimeout);
         final ShardMap map = VenueOptions.await(client.shards().freshPlacement()).map();
@@ -260,8 +251,7 @@ final class FolderShards implements AutoCloseable
             final GavelOperator operator = client.operator().because("first start");
             final int id =
                 (int)AdminReports.resultOf(operator.addParticipant(NewShards.COURIER, password, Role.OPERATOR));
-            if (client.behaviourVersion() >= Feature.STAFF_LOGONS.behaviour() &&
-                VenueOptions.await(operator.staff().list()).isDemanded())
+            if (VenueOptions.await(operator.staff().list()).isDemanded())
             {
                 VenueOptions.done(operator.staff().setKind(id, LogonKind.SERVICE));
             }

@@ -8,52 +8,24 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Whether this node refuses callers that do not prove who they are, and which such callers it has served lately. The
- * service sets it from the venue's state. Any thread may use it.
+ * What this node has seen of callers that it refused, or that run another release. Any thread may use it.
  */
-public final class Strictness
+public final class CallerNotes
 {
     private static final int CALLERS_MAX = 100;
     private static final long REMEMBERED_MS = TimeUnit.MINUTES.toMillis(1);
 
-    private final Map<String, Long> lastSeenMs = new ConcurrentHashMap<>();
     private final Map<String, Long> lastRefusedMs = new ConcurrentHashMap<>();
     private final Map<String, Long> lastOlderServerMs = new ConcurrentHashMap<>();
     private final AtomicLong refusedFrames = new AtomicLong();
     private final LongSupplier clockMs;
-    private volatile boolean isStrict;
 
-    /** Strict or not until the service has read the state. */
-    public Strictness(final boolean isStrict, final LongSupplier clockMs)
+    public CallerNotes(final LongSupplier clockMs)
     {
-        this.isStrict = isStrict;
         this.clockMs = clockMs;
     }
 
-    public boolean isStrict()
-    {
-        return isStrict;
-    }
-
-    public void set(final boolean value)
-    {
-        if (value != isStrict)
-        {
-            isStrict = value;
-        }
-    }
-
-    /**
-     * Notes a caller without proof. Call it again at least once a minute while the caller stays.
-     *
-     * @param who for people, such as a participant's name.
-     */
-    public void onOldCaller(final String who)
-    {
-        note(lastSeenMs, who);
-    }
-
-    /** Notes a caller of the archive that the newest rules, or a strict venue, could fail. As {@link #onOldCaller}. */
+    /** Notes a caller of the archive that the newest rules could fail. Call it again each minute while it stays. */
     void onOlderServer(final String who)
     {
         note(lastOlderServerMs, who);
@@ -89,12 +61,6 @@ public final class Strictness
     public long refusedFrames()
     {
         return refusedFrames.get();
-    }
-
-    /** The callers without proof of the last minute, sorted; at most 100. */
-    public List<String> oldCallers()
-    {
-        return recent(lastSeenMs);
     }
 
     /** The hosts from which a wrong follower key came in the last minute, sorted; at most 100. */
