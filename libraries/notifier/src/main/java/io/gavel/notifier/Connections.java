@@ -1,87 +1,90 @@
 package io.gavel.notifier;
 
-import io.gavel.http.EventLoops;
-import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.FullHttpResponse;
-import io.netty.handler.codec.http.HttpClientCodec;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpObject;
-import io.netty.handler.codec.http.HttpObjectAggregator;
-import io.netty.handler.codec.http.HttpResponse;
-import io.netty.handler.codec.http.HttpStatusClass;
-import io.netty.handler.codec.http.HttpUtil;
-import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
+import io.gavel.process.Threads;
+import org.eclipse.jetty.client.BytesRequestContent;
+import org.eclipse.jetty.client.Connection;
+import org.eclipse.jetty.client.Destination;
+import org.eclipse.jetty.client.DuplexConnectionPool;
+import org.eclipse.jetty.client.HttpClient;
+import org.eclipse.jetty.client.HttpResponseException;
+import org.eclipse.jetty.client.ProxyAuthenticationProtocolHandler;
+import org.eclipse.jetty.client.Request;
+import org.eclipse.jetty.client.Response;
+import org.eclipse.jetty.client.Result;
+import org.eclipse.jetty.client.RetainingResponseListener;
+import org.eclipse.jetty.client.WWWAuthenticationProtocolHandler;
+import org.eclipse.jetty.http.HttpCookieStore;
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpMethod;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.io.AbstractConnection;
+import org.eclipse.jetty.util.HostPort;
+import org.eclipse.jetty.util.Promise;
+import org.eclipse.jetty.util.component.LifeCycle;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
+import org.eclipse.jetty.util.thread.Scheduler;
 
-import java.io.File;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.IdentityHashMap;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Map;
-import java.util.Queue;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-/**
- * Sends HTTP requests, and waits for their headers. A connection stays open for a moment, so that a busy server
- * is not connected to for each request. All its state belongs to one event loop.
- */
+/** Jetty's HTTP client, set up for servers that strangers name. It follows no redirect, and keeps no cookie. */
 final class Connections implements AutoCloseable
 {
-    static final int IDLE_MAX = 256;
     /** Calls that one server gets at once. It would not keep more connections, and making them slows it down. */
     static final int OF_SERVER_MAX = 128;
+    static final int BODY_BYTES_MAX = 1 << 16;
+    static final int HEADERS_BYTES_MAX = 1 << 13;
 
     private static final int CONNECT_TIMEOUT_MS = 5_000;
-    private static final int BODY_BYTES_MAX = 1 << 16;
     private static final int IDLE_FACTOR_AMONG_SEVERAL = 10;
+    private static final int CALLS_MAX = 1 << 16;
+    private static final int RESOLVERS = 64;
+    // Tags a request that gets a new connection for itself.
+    private static final String ALONE = "alone";
 
-    private final Function<Server, CompletableFuture<Route>> routes;
+    private final HttpClient client = new HttpClient();
+    private final ExecutorService resolvers = Executors.newFixedThreadPool(RESOLVERS, Threads.daemons("webhook-names"));
+    private final Addresses addresses;
     private final Times times;
     private final Options options;
-    private final SslContext tls;
-    private final EventLoopGroup loop;
-    private final Map<Server, Deque<Connection>> idle = new HashMap<>();
-    private final Map<Server, Line> lines = new HashMap<>();
-    private int idleCount;
 
-    /** Where a request goes. */
-    record Server(String host, int port, boolean isTls)
+    /** Chooses the address of a server, or refuses the server. It may wait for DNS. */
+    interface Addresses
     {
-    }
-
-    private record Call(Server server, Supplier<FullHttpRequest> request, CompletableFuture<Post.Reply> reply)
-    {
+        InetSocketAddress of(String host, int port) throws UnknownHostException;
     }
 
     /**
-     * How long a connection lasts.
+     * How long things may take.
      *
-     * @param answerMs without an answer.
-     * @param idleMs   without a call. Short, as a server that serves one connection at a time takes no other meanwhile.
-     * @param reuseMs  after which it takes no further call, as its name may have got another address.
-     * @param slowMs   after which a call no longer counts among those that its server gets at once.
+     * @param answerMs a whole call.
+     * @param idleMs   a connection without a call, or a body that is not needed. Short, as a server that serves one
+     *                 connection at a time takes no other meanwhile.
+     * @param reuseMs  a connection that takes further calls. Later, its name may have another address.
+     * @param waitMs   a call's wait for a busy server's connections. A path that hangs must not hold up the others.
      */
-    record Times(int answerMs, int idleMs, int reuseMs, int slowMs)
+    record Times(int answerMs, int idleMs, int reuseMs, int waitMs)
     {
         static final Times DEFAULT = new Times(30_000, 200, 30_000, 1_000);
     }
@@ -89,283 +92,213 @@ final class Connections implements AutoCloseable
     /**
      * How it talks to all servers.
      *
-     * @param authority   a PEM file that vouches for servers; null for the JDK's authorities.
+     * @param trust       null for the JDK's authorities.
      * @param proxy       null for none.
-     * @param readsBodies whether it waits for an answer's body too.
+     * @param readsBodies whether an answer counts only with its whole body.
      */
-    record Options(File authority, HttpProxy proxy, boolean readsBodies)
+    record Options(SSLContext trust, HttpProxy proxy, boolean readsBodies)
     {
     }
 
-    /** A server's address, and the one to connect to: the proxy's, or else the same. */
-    record Route(InetSocketAddress server, InetSocketAddress firstHop)
+    Connections(final Addresses addresses, final Times times, final Options options)
     {
-    }
-
-    /** Each new connection takes the route that the function gives. */
-    Connections(final Function<Server, CompletableFuture<Route>> routes, final Times times, final Options options)
-    {
-        this.routes = routes;
+        this.addresses = addresses;
         this.times = times;
         this.options = options;
-        try
+        final QueuedThreadPool threads = new QueuedThreadPool(RESOLVERS, 2);
+        threads.setName("webhooks");
+        threads.setDaemon(true);
+        final SslContextFactory.Client tls = new SslContextFactory.Client();
+        tls.setSslContext(options.trust());
+        client.setSslContextFactory(tls);
+        client.setExecutor(threads);
+        client.setScheduler(new ScheduledExecutorScheduler("webhook-times", true));
+        client.setSocketAddressResolver((host, port, context, promise) -> resolvers.execute(
+            () -> resolve((Destination)context.get(Destination.CONTEXT_KEY), promise)));
+        client.getHttpClientTransport().setConnectionPoolFactory(Pool::new);
+        client.setFollowRedirects(false);
+        client.setHttpCookieStore(new HttpCookieStore.Empty());
+        client.setUserAgentField(new HttpField(HttpHeader.USER_AGENT, Poster.USER_AGENT));
+        client.setDefaultRequestContentType(null);
+        client.setConnectTimeout(CONNECT_TIMEOUT_MS);
+        client.setIdleTimeout(times.answerMs());
+        client.setDestinationIdleTimeout(Times.DEFAULT.reuseMs());
+        client.setMaxRequestsQueuedPerDestination(CALLS_MAX);
+        client.setMaxResponseHeadersSize(HEADERS_BYTES_MAX);
+        if (null != options.proxy())
         {
-            tls = SslContextBuilder.forClient().trustManager(options.authority()).build();
+            client.getProxyConfiguration().addProxy(options.proxy());
+            client.getRequestListeners().addBeginListener(this::addressTunnel);
         }
-        catch (final SSLException e)
-        {
-            throw new IllegalStateException("this JDK has no TLS", e);
-        }
-        loop = EventLoops.start(1, "webhooks");
+        LifeCycle.start(client);
+        // The start has added these. Nothing is unpacked, and 401 and 407 are answers like any other.
+        client.getContentDecoderFactories().clear();
+        client.getProtocolHandlers().remove(WWWAuthenticationProtocolHandler.NAME);
+        client.getProtocolHandlers().remove(ProxyAuthenticationProtocolHandler.NAME);
     }
 
     /** Any thread. The request is made a second time where the server closes a used connection without an answer. */
-    CompletableFuture<Post.Reply> send(final Server server, final Supplier<FullHttpRequest> request)
+    CompletableFuture<Post.Reply> post(final URI uri, final Map<String, String> headers, final byte[] body)
     {
-        final Call call = new Call(server, request, new CompletableFuture<>());
-        failOnError(call, CompletableFuture.runAsync(() -> lines.computeIfAbsent(server, Line::new).add(call), loop));
+        final Call call = new Call(uri, headers, body, new CompletableFuture<>());
+        new Attempt(call, null).send();
         return call.reply();
     }
 
-    private void begin(final Call call)
+    /** Each new connection goes to the address that is given here. */
+    private void resolve(final Destination server, final Promise<List<InetSocketAddress>> promise)
     {
-        final Deque<Connection> open = idle.get(call.server());
-        if (null == open)
+        try
         {
-            connect(call);
+            final String host = server.getOrigin().getAddress().getHost();
+            final InetSocketAddress checked = addresses.of(host, server.getOrigin().getAddress().getPort());
+            // Jetty verifies the certificate for the name that the address carries.
+            final InetAddress named = InetAddress.getByAddress(host, checked.getAddress().getAddress());
+            promise.succeeded(List.of(
+                null == options.proxy() ? new InetSocketAddress(named, checked.getPort()) : options.proxy().resolve()));
         }
-        else
+        catch (final UnknownHostException | RuntimeException e)
         {
-            open.getLast().send(call);
+            promise.failed(e);
         }
     }
 
-    private static void failOnError(final Call call, final CompletableFuture<Void> step)
+    private static boolean isTunnel(final Request request)
     {
-        step.exceptionally(error ->
+        return HttpMethod.CONNECT.is(request.getMethod());
+    }
+
+    /** Jetty would give the proxy the server's name, which the proxy might resolve to a private address. */
+    private void addressTunnel(final Request request)
+    {
+        if (!isTunnel(request))
         {
-            call.reply().completeExceptionally(error);
-            return null;
-        });
-    }
-
-    private void connect(final Call call)
-    {
-        failOnError(call, CompletableFuture.completedFuture(call.server()).thenCompose(routes)
-            .thenAcceptAsync(route -> connect(call, route), loop));
-    }
-
-    // On the loop, so that the connection has its call before anything can be read from it.
-    private void connect(final Call call, final Route route)
-    {
-        new Bootstrap().group(loop).channel(NioSocketChannel.class)
-            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
-            .handler(new ChannelInboundHandlerAdapter())
-            .connect(route.firstHop()).addListener((final ChannelFuture connected) ->
-            {
-                if (!connected.isSuccess())
-                {
-                    // A user reads the failure, which must not name the proxy's address.
-                    call.reply().completeExceptionally(null == options.proxy() ? connected.cause() :
-                        new IOException("the venue's proxy can't be reached"));
-                    return;
-                }
-                final CompletableFuture<Void> open = null == options.proxy() ? CompletableFuture.completedFuture(null) :
-                    options.proxy().tunnel(connected.channel(), route.server(), times.answerMs());
-                failOnError(call, open.thenRun(() -> speakHttp(connected.channel(), call.server()).send(call)));
-            });
-    }
-
-    private Connection speakHttp(final Channel channel, final Server server)
-    {
-        if (server.isTls())
-        {
-            channel.pipeline().addLast(tls.newHandler(channel.alloc(), server.host(), server.port()));
+            return;
         }
-        channel.pipeline().addLast(new HttpClientCodec());
-        if (options.readsBodies())
+        try
         {
-            channel.pipeline().addLast(new HttpObjectAggregator(BODY_BYTES_MAX));
+            final HostPort server = new HostPort(request.getPath());
+            options.proxy().address(request, addresses.of(server.getHost(), server.getPort()));
         }
-        final Connection connection = new Connection(server, channel);
-        channel.pipeline().addLast(connection);
-        return connection;
+        catch (final UnknownHostException | RuntimeException e)
+        {
+            request.abort(e);
+        }
+    }
+
+    /** A user reads the failure, and Jetty's own words would name addresses of the venue's network. */
+    private Throwable inOwnWords(final Throwable failure)
+    {
+        return switch (failure)
+        {
+            case UnknownHostException _, SSLException _ -> failure;
+            case ConnectException _, NoRouteToHostException _, SocketTimeoutException _ ->
+                null == options.proxy() ? failure : new IOException("the venue's proxy can't be reached");
+            case HttpResponseException refusal when isTunnel(refusal.getResponse().getRequest()) ->
+                new IOException("the venue's proxy answered " + refusal.getResponse().getStatus());
+            case null, default -> new IOException("no answer");
+        };
     }
 
     @Override
     public void close()
     {
-        loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        LifeCycle.stop(client);
+        resolvers.shutdownNow();
     }
 
-    /** One server's calls. While it is busy with many, further ones wait for their connections. */
-    private final class Line
+    private record Call(URI uri, Map<String, String> headers, byte[] body, CompletableFuture<Post.Reply> reply)
     {
-        private final Server server;
-        private final Queue<Call> waiting = new ArrayDeque<>();
-        // Without those that are slow: a path that hangs must not hold up the other paths of its host.
-        private final Map<Call, Future<?>> underWay = new IdentityHashMap<>();
-
-        Line(final Server server)
-        {
-            this.server = server;
-        }
-
-        void add(final Call call)
-        {
-            if (underWay.size() >= OF_SERVER_MAX)
-            {
-                waiting.add(call);
-                return;
-            }
-            underWay.put(call, loop.schedule(() -> makeRoom(call), times.slowMs(), TimeUnit.MILLISECONDS));
-            // As a task of its own, so that the connection is idle by then.
-            call.reply().whenCompleteAsync((reply, failure) -> makeRoom(call), loop);
-            begin(call);
-        }
-
-        private void makeRoom(final Call call)
-        {
-            final Future<?> timer = underWay.remove(call);
-            if (null == timer)
-            {
-                return;
-            }
-            timer.cancel(false);
-            if (!waiting.isEmpty())
-            {
-                add(waiting.remove());
-            }
-            else if (underWay.isEmpty())
-            {
-                lines.remove(server);
-            }
-        }
     }
 
-    /** Carries one call at a time. */
-    private final class Connection extends SimpleChannelInboundHandler<HttpObject>
+    /** One server's connections. */
+    private final class Pool extends DuplexConnectionPool
     {
-        private final Server server;
-        private final long reuseUntilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(times.reuseMs());
-        private final Channel channel;
-        private Future<?> timeout = CompletableFuture.completedFuture(null);
-        // Null once its status has come.
-        private Call waiting;
-        private boolean isReused;
-        private boolean isKeptAlive;
-        private boolean isAnswerWhole;
-
-        Connection(final Server server, final Channel channel)
+        Pool(final Destination server)
         {
-            this.server = server;
-            this.channel = channel;
-        }
-
-        void send(final Call call)
-        {
-            isReused = leaveIdle();
-            waiting = call;
-            isAnswerWhole = false;
-            closeAfter(times.answerMs());
-            channel.writeAndFlush(call.request().get(), channel.voidPromise());
+            super(server, ALONE.equals(server.getOrigin().getTag()) ? CALLS_MAX : OF_SERVER_MAX);
+            setMaxDuration(times.reuseMs());
         }
 
         @Override
-        protected void channelRead0(final ChannelHandlerContext context, final HttpObject message)
+        public boolean release(final Connection connection)
         {
-            if (!message.decoderResult().isSuccess() || isAnswerWhole)
-            {
-                // What can't be read may be left over from the answer before.
-                end(new IOException("no answer"), isReused);
-                return;
-            }
-            // An interim answer, such as 100 Continue, is followed by the real one.
-            if (message instanceof HttpResponse response && null != waiting &&
-                HttpStatusClass.INFORMATIONAL != response.status().codeClass())
-            {
-                isKeptAlive = HttpUtil.isKeepAlive(response);
-                waiting.reply().complete(new Post.Reply(response.status().code(),
-                    response.headers().get(HttpHeaderNames.RETRY_AFTER, ""),
-                    response instanceof FullHttpResponse whole ? whole.content().toString(UTF_8) : ""));
-                waiting = null;
-            }
-            isAnswerWhole = null == waiting && message instanceof LastHttpContent;
+            // A server that has another one open serves several at a time.
+            ((AbstractConnection)connection).getEndPoint()
+                .setIdleTimeout((long)times.idleMs() * (getConnectionCount() > 1 ? IDLE_FACTOR_AMONG_SEVERAL : 1));
+            return super.release(connection);
+        }
+    }
+
+    private final class Attempt extends RetainingResponseListener
+    {
+        private final Call call;
+        private final Request request;
+        private volatile Scheduler.Task timer = () -> false;
+        private volatile boolean triesAgain;
+        private volatile boolean hasStatus;
+
+        Attempt(final Call call, final String tag)
+        {
+            super(BODY_BYTES_MAX);
+            this.call = call;
+            request = client.POST(call.uri()).tag(tag).headers(fields -> call.headers().forEach(fields::put))
+                .headers(fields -> fields.put(HttpHeader.CONNECTION, null == tag ? null : "close"))
+                .body(new BytesRequestContent((String)null, call.body()))
+                .timeout(times.answerMs(), MILLISECONDS).idleTimeout(times.answerMs(), MILLISECONDS)
+                .onRequestBegin(begun -> triesAgain = ((AbstractConnection)begun.getConnection()).getMessagesIn() > 0);
         }
 
-        /** A body that has not come with the status is not waited for. */
-        @Override
-        public void channelReadComplete(final ChannelHandlerContext context)
+        void send()
         {
-            if (null != waiting)
+            timer = client.getScheduler().schedule(this::stopWaiting, times.waitMs(), MILLISECONDS);
+            request.send(this);
+        }
+
+        private void stopWaiting()
+        {
+            if (null == request.getConnection() &&
+                client.resolveDestination(request).getConnectionPool() instanceof Pool pool &&
+                pool.getConnectionCount() >= pool.getMaxConnectionCount())
             {
-                return;
+                triesAgain = true;
+                request.abort(new IOException("all connections are busy"));
             }
-            leaveIdle();
-            if (isKeptAlive && isAnswerWhole && channel.isActive() && idleCount < IDLE_MAX &&
-                System.nanoTime() - reuseUntilNs < 0)
+        }
+
+        @Override
+        public void onHeaders(final Response response)
+        {
+            hasStatus = !HttpStatus.isInformational(response.getStatus());
+            if (!options.readsBodies())
             {
-                // A server that has another one open serves several at a time.
-                closeAfter(times.idleMs() * (idle.containsKey(server) ? IDLE_FACTOR_AMONG_SEVERAL : 1));
-                idle.computeIfAbsent(server, none -> new ArrayDeque<>()).addLast(this);
-                idleCount++;
+                timer.cancel();
+                timer = client.getScheduler().schedule(
+                    () -> response.abort(new TimeoutException("the body is not needed")), times.idleMs(), MILLISECONDS);
+            }
+            super.onHeaders(response);
+        }
+
+        @Override
+        public void onComplete(final Result result)
+        {
+            timer.cancel();
+            final Response response = result.getResponse();
+            if (hasStatus && (!options.readsBodies() || null == result.getResponseFailure()))
+            {
+                call.reply().complete(new Post.Reply(response.getStatus(),
+                    Objects.requireNonNullElse(response.getHeaders().get(HttpHeader.RETRY_AFTER), ""),
+                    options.readsBodies() ? getContentAsString(UTF_8) : ""));
+            }
+            else if (triesAgain && !hasStatus && !(result.getFailure() instanceof TimeoutException) &&
+                client.isRunning())
+            {
+                new Attempt(call, ALONE).send();
             }
             else
             {
-                channel.close();
+                call.reply().completeExceptionally(inOwnWords(result.getFailure()));
             }
-        }
-
-        @Override
-        public void channelInactive(final ChannelHandlerContext context)
-        {
-            end(new IOException("no answer"), isReused);
-        }
-
-        @Override
-        public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
-        {
-            end(cause, isReused);
-        }
-
-        private void closeAfter(final int delayMs)
-        {
-            timeout.cancel(false);
-            timeout = loop.schedule(() -> end(new IOException("no answer"), false), delayMs, TimeUnit.MILLISECONDS);
-        }
-
-        private void end(final Throwable cause, final boolean triesAgain)
-        {
-            final Call unanswered = waiting;
-            waiting = null;
-            isKeptAlive = false;
-            timeout.cancel(false);
-            leaveIdle();
-            channel.close();
-            if (null != unanswered && triesAgain)
-            {
-                connect(unanswered);
-            }
-            else if (null != unanswered)
-            {
-                unanswered.reply().completeExceptionally(cause);
-            }
-        }
-
-        /** Returns whether it was idle. */
-        private boolean leaveIdle()
-        {
-            final Deque<Connection> open = idle.get(server);
-            if (null == open || !open.removeLastOccurrence(this))
-            {
-                return false;
-            }
-            idleCount--;
-            if (open.isEmpty())
-            {
-                idle.remove(server);
-            }
-            return true;
         }
     }
 }

@@ -1,18 +1,10 @@
 package io.gavel.notifier;
 
 import io.gavel.http.ApiException;
-import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.http.DefaultFullHttpRequest;
-import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.ipfilter.IpFilterRuleType;
 import io.netty.handler.ipfilter.IpSubnetFilterRule;
 import io.netty.util.NetUtil;
-import io.netty.util.concurrent.DefaultThreadFactory;
 
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -21,9 +13,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /**
@@ -44,7 +33,6 @@ public final class Poster implements Post
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
     private static final int PORT_MAX = 65_535;
-    private static final int RESOLVERS = 64;
 
     // What the registries of IANA call not globally reachable, and what leads to such an address by way of another.
     private static final List<IpSubnetFilterRule> OWN_NETWORKS = rules(Stream.of(
@@ -53,8 +41,6 @@ public final class Poster implements Post
         "224.0.0.0/3", "::/96", "64:ff9b::/96", "64:ff9b:1::/48", "100::/64", "2001::/23",
         "2001:db8::/32", "2002::/16", "fc00::/7", "fe80::/9", "ff00::/8"));
 
-    private final ExecutorService resolvers =
-        Executors.newFixedThreadPool(RESOLVERS, new DefaultThreadFactory("webhook-names", true));
     private final List<IpSubnetFilterRule> allowed;
     private final Connections connections;
 
@@ -72,11 +58,7 @@ public final class Poster implements Post
     Poster(final String allowedNetworks, final Connections.Options options)
     {
         allowed = rules(allowedNetworks);
-        connections = new Connections(server -> CompletableFuture.supplyAsync(() ->
-        {
-            final InetSocketAddress checked = address(server.host(), server.port());
-            return new Connections.Route(checked, null == options.proxy() ? checked : options.proxy().address());
-        }, resolvers), Connections.Times.DEFAULT, options);
+        connections = new Connections(this::address, Connections.Times.DEFAULT, options);
     }
 
     /** Whether the constructor takes a text. */
@@ -167,17 +149,15 @@ public final class Poster implements Post
     @Override
     public CompletableFuture<Reply> call(final String url, final Map<String, String> headers, final byte[] body)
     {
-        final URI uri = URI.create(URI.create(url).toASCIIString());
-        return connections.send(
-            new Connections.Server(uri.getHost(), port(uri), isTls(uri)), () -> request(uri, headers, body));
+        return connections.post(URI.create(URI.create(url).toASCIIString()), headers, body);
     }
 
     /** A user reads the failure, so it does not tell him which names the venue's own network has. */
-    InetSocketAddress address(final String host, final int port)
+    InetSocketAddress address(final String host, final int port) throws UnknownHostException
     {
         return addressesOf(host).map(each -> new InetSocketAddress(each, port)).filter(each -> isAllowed(each, allowed))
-            .findFirst().orElseThrow(() -> new CompletionException(
-            new IOException(host + " is not known, or is in the venue's own network")));
+            .findFirst()
+            .orElseThrow(() -> new UnknownHostException(host + " is not known, or is in the venue's own network"));
     }
 
     private static Stream<InetAddress> addressesOf(final String host)
@@ -192,24 +172,9 @@ public final class Poster implements Post
         }
     }
 
-    private static FullHttpRequest request(final URI uri, final Map<String, String> headers, final byte[] body)
-    {
-        final String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
-        final FullHttpRequest request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST,
-            null == uri.getRawQuery() ? path : path + "?" + uri.getRawQuery(),
-            Unpooled.wrappedBuffer(body));
-        request.headers().set(HttpHeaderNames.USER_AGENT, USER_AGENT);
-        headers.forEach(request.headers()::set);
-        request.headers()
-            .set(HttpHeaderNames.HOST, uri.getPort() < 0 ? uri.getHost() : uri.getHost() + ":" + uri.getPort())
-            .set(HttpHeaderNames.CONTENT_LENGTH, request.content().readableBytes());
-        return request;
-    }
-
     @Override
     public void close()
     {
-        resolvers.shutdownNow();
         connections.close();
     }
 }

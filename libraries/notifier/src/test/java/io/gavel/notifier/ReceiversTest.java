@@ -26,6 +26,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -247,10 +248,11 @@ class ReceiversTest
             try (Socket socket = proxy.accept())
             {
                 final int port = server.getAddress().getPort();
-                assertEquals(List.of("CONNECT 127.0.0.1:" + port + " HTTP/1.1", "host: 127.0.0.1:" + port,
-                    "user-agent: Gavel-Notifier", "proxy-authorization: Basic YTpi"), answer(socket, "200 Open"));
+                assertEquals(Set.of("CONNECT 127.0.0.1:" + port + " HTTP/1.1", "Host: 127.0.0.1:" + port,
+                    "User-Agent: Gavel-Notifier", "Proxy-Authorization: Basic YTpi"),
+                    Set.copyOf(answer(socket, "200 Open")));
                 final String inner = answer(socket, "204 Done").toString();
-                assertTrue(inner.contains("host: localhost:" + port) && !inner.contains("proxy-"), inner);
+                assertTrue(inner.contains("Host: localhost:" + port) && !inner.contains("Proxy-"), inner);
                 rig.awaitEmpty(channel);
             }
         }

@@ -8,6 +8,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.UnknownHostException;
 import java.net.http.HttpHeaders;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -70,9 +72,10 @@ class WebhookTest
     void shouldSayWhyACallFailsWhileItIsStillTried(@TempDir final Path directory) throws Exception
     {
         try (NotifierRig rig = new NotifierRig(directory.resolve("notifier.db"), "retry.ms", "3600000");
+            ServerSocket own = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
             Poster poster = new Poster(""))
         {
-            rig.receiver = post -> CompletableFuture.supplyAsync(() -> poster.address("localhost", 80).getPort());
+            rig.receiver = post -> poster.post("http://localhost:" + own.getLocalPort(), Map.of(), new byte[0]);
             rig.hook("ann");
             rig.tell("ann", Topic.FILL, "One");
             NotifierRig.await(() -> "localhost is not known, or is in the venue's own network".equals(
@@ -94,8 +97,8 @@ class WebhookTest
     {
         try (Poster poster = new Poster("10.1.0.0/16"))
         {
-            final CompletionException refused =
-                assertThrows(CompletionException.class, () -> poster.address(host, 80));
+            final UnknownHostException refused =
+                assertThrows(UnknownHostException.class, () -> poster.address(host, 80));
             assertTrue(refused.toString().contains("is in the venue's own network"), refused::toString);
         }
     }

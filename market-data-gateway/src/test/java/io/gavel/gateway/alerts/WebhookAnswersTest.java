@@ -34,6 +34,8 @@ class WebhookAnswersTest
                     final Future<Void> delivery = webhooks.post("http://127.0.0.1:" + server.getLocalPort(), 1, "{}");
                     try (Socket gateway = server.accept())
                     {
+                        // An answer that comes before the request only makes the client connect again.
+                        gateway.getInputStream().read();
                         gateway.getOutputStream().write(answer.getBytes(ISO_8859_1));
                         gateway.shutdownOutput();
                         delivery.get(30, TimeUnit.SECONDS);
