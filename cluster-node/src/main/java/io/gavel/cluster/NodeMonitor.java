@@ -6,13 +6,13 @@ import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.logon.CallerNotes;
 import io.gavel.cluster.logon.OpenSessions;
-import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.MonitorServer;
 import io.gavel.monitoring.MonitorServer.Page;
 import io.gavel.monitoring.Monitored;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardPage;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 import java.io.IOException;
 import java.util.Map;
@@ -62,7 +62,7 @@ record NodeMonitor(
     private Page healthPage()
     {
         final boolean isUp = isReady();
-        return Page.json(isUp ? 200 : 503, new JsonObject().put("status", isUp ? "UP" : "DOWN")
+        return Page.json(isUp ? 200 : 503, JsonNodeFactory.instance.objectNode().put("status", isUp ? "UP" : "DOWN")
             .put("failedLogons", figures.failedLogons().count()).put("egressDropped", figures.egressDroppedCount())
             .put("errors", errors.count()).toString());
     }

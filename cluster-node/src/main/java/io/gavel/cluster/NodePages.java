@@ -94,8 +94,8 @@ final class NodePages implements Monitored
     private Page status()
     {
         final Seat seat = runner.seat();
-        return Page.json(200, NodeStatus.json(seat.nodeId(), seat).put("role", runner.state())
-            .put("copiesFrom", runner.copiesFrom()).put("logPosition", runner.figures().logPosition())
+        return Page.json(200, NodeStatus.json(seat.nodeId(), seat).put("role", runner.state().toString())
+            .put("copiesFrom", runner.copiesFrom().toString()).put("logPosition", runner.figures().logPosition())
             .put("errors", 0).put("pid", ProcessHandle.current().pid()).toString());
     }
 

@@ -20,13 +20,15 @@ import io.gavel.cluster.logon.OpenSessions;
 import io.gavel.cluster.metrics.CommandTimes;
 import io.gavel.cluster.metrics.TableUse;
 import io.gavel.cluster.retention.Retention;
-import io.gavel.monitoring.JsonObject;
 import io.gavel.priority.Priorities;
 import io.gavel.priority.ThreadPriorities;
 import org.agrona.concurrent.status.CountersReader;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.File;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -133,10 +135,12 @@ final class NodeStatus implements AutoCloseable
     }
 
     /** The fields with which every status begins, also that of a node which only copies the venue. */
-    static JsonObject json(final int nodeId, final Seat seat)
+    static ObjectNode json(final int nodeId, final Seat seat)
     {
-        return new JsonObject().put("nodeId", nodeId).put("members", new Membership(0, seat.members()).members())
-            .put("earlierMembers", seat.earlier()).put("standby", seat.standby());
+        return JsonNodeFactory.instance.objectNode().put("nodeId", nodeId)
+            .put("members", new Membership(0, seat.members()).members().toString())
+            .putPOJO("earlierMembers", seat.earlier().stream().map(Object::toString).toList())
+            .put("standby", seat.standby().toString());
     }
 
     boolean isLogInDoubt()
@@ -155,7 +159,13 @@ final class NodeStatus implements AutoCloseable
     }
 
     /** The status as one JSON object: null once closed. */
-    synchronized String json()
+    String json()
+    {
+        // Outside the lock, as Jackson takes a moment to load.
+        return Objects.toString(fields(), null);
+    }
+
+    private synchronized ObjectNode fields()
     {
         if (closed)
         {
@@ -167,17 +177,17 @@ final class NodeStatus implements AutoCloseable
         final NodeStats.StateHash stateHash = figures.stateHash();
         final boolean lacksHash = null == stateHash || stateHash.isPending();
         final long logPosition = Math.max(logRecorded(), commitPosition);
-        final JsonObject json = json(context.node().nodeId(), host.seat())
+        final ObjectNode json = json(context.node().nodeId(), host.seat())
             .put("standbyLagMs", host.standbyLagMs())
             .put("mtu", mtuLength)
-            .put("stalledHosts", stalledHosts())
+            .putPOJO("stalledHosts", stalledHosts())
             .put("role", role())
             .put("leadershipTermId", counter(AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID, -1))
             .put("logPosition", logPosition)
             .put("commitPosition", commitPosition)
             .put("snapshotLogPosition", snapshotLogPosition)
             .put("snapshotCount", snapshotCount)
-            .put("snapshots", snapshots.json(figures.hidesOlderHashes()))
+            .putPOJO("snapshots", snapshots.json(figures.hidesOlderHashes()))
             .put("logRecordingId", logRecordingId)
             .put("commands", figures.commandCount())
             .put("openOrders", figures.tables().rows(TableUse.Table.ORDERS))
@@ -200,31 +210,30 @@ final class NodeStatus implements AutoCloseable
         figures.startTimes().appendTo(json);
         figures.warmUp().appendTo(json);
         figures.kills().appendTo(json);
-        json.put("throttled", new JsonObject()
-            .put("count", figures.budgets().throttledCount()).put("names", figures.budgets().throttledNames()));
+        json.set("throttled", JsonNodeFactory.instance.objectNode()
+            .put("count", figures.budgets().throttledCount()).putPOJO("names", figures.budgets().throttledNames()));
         json.put("closedAfterRestore", figures.restore().isClosed());
         json.put("restoreAwaitsReview", figures.restore().awaitsReview());
         figures.shards().appendTo(json);
         json.put("emergencyLogon", figures.emergency().isInUse(figures.logClock().timeNs()));
         json.put("staffLogonLoosened", figures.emergency().wasLoosened(figures.logClock().timeNs()));
         figures.funding().appendTo(json);
-        json.put("withdrawalWaitSeconds", figures.funding().waitSeconds(figures.logClock().timeNs()));
+        json.set("withdrawalWaitSeconds", figures.funding().waitSeconds(figures.logClock().timeNs()));
         return json
-            .put("logon", logon())
+            .set("logon", logon())
             // Without it, the status command of release 0.5.0 warns.
             .put("strict", true)
-            .put("refusedFollowers", notes.refusedFollowers())
+            .putPOJO("refusedFollowers", notes.refusedFollowers())
             .put("errors", errors.count())
             .put("pid", ProcessHandle.current().pid())
             .put("uptimeMs", figures.startTimes().uptimeMs())
-            .put("retention", retention.jsonObject())
-            .toString();
+            .set("retention", retention.jsonObject());
     }
 
-    private void appendCondition(final JsonObject json)
+    private void appendCondition(final ObjectNode json)
     {
         final CommandTimes.Durations answers = figures.commandTimes().durations(CommandTimes.Stage.ANSWER);
-        json.put("electionState", ElectionState.get(counter(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID, 0)))
+        json.put("electionState", ElectionState.get(counter(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID, 0)).name())
             .put("logInDoubt", isLogInDoubt())
             .put("machineTimeMs", System.currentTimeMillis())
             .put("clockAheadMs", figures.logClock().aheadMs())
@@ -234,15 +243,16 @@ final class NodeStatus implements AutoCloseable
             .put("diskTotalBytes", context.dataDisk().getTotalSpace())
             .put("diskSyncMs", diskSyncMs())
             .put("priorities", ThreadPriorities.inForce().map(Priorities::text).orElse(""))
-            .put("capacity",
+            .set("capacity",
                 figures.capacity().jsonObject(NodeHeap.capacityMaxBytes(Runtime.getRuntime().maxMemory()))
-                    .put("bounds", figures.tables().json()))
+                    .putPOJO("bounds", figures.tables().json()))
             .put("version", NodeBuild.version())
             .put("lastError", errors.lastError())
             .put("orders", figures.results().orders())
             .put("trades", figures.trades())
             .put("rejects", figures.results().rejects())
-            .put("answerUs", new JsonObject().put("p50", answers.quantileUs(0.5)).put("p99", answers.quantileUs(0.99))
+            .set("answerUs", JsonNodeFactory.instance.objectNode().put("p50", answers.quantileUs(0.5))
+            .put("p99", answers.quantileUs(0.99))
             .put("p999", answers.quantileUs(0.999)).put("max", answers.quantileUs(1)));
     }
 
@@ -260,12 +270,13 @@ final class NodeStatus implements AutoCloseable
         return snapshots.ageMs(figures.logClock().timeMs());
     }
 
-    private JsonObject logon()
+    private ObjectNode logon()
     {
         final FailedLogons failedLogons = figures.failedLogons();
-        final JsonObject names = new JsonObject();
+        final ObjectNode names = JsonNodeFactory.instance.objectNode();
         failedLogons.most(NAMES_MAX).forEach((count) -> names.put(count.name(), count.failures()));
-        return new JsonObject().put("failedLogons", failedLogons.count()).put("failedLogonsByName", names)
+        return JsonNodeFactory.instance.objectNode()
+            .put("failedLogons", failedLogons.count()).set("failedLogonsByName", names)
             .put("framesRefused", notes.refusedFrames()).put("logonsWithoutPlace", sessions.refused())
             .put("sessionsEnded", figures.sessionsEndedCount()).put("egressDropped", figures.egressDroppedCount());
     }

@@ -5,7 +5,8 @@ import io.gavel.cluster.storage.NodeStorage;
 import io.gavel.cluster.storage.RecordingLogFile;
 import io.gavel.cluster.storage.SnapshotSummary;
 import io.gavel.cluster.storage.StorageException;
-import io.gavel.monitoring.JsonObject;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,14 +69,14 @@ final class SnapshotStats
     }
 
     /** The newest ones, newest first. Hashes that cover secrets may be left empty. */
-    List<JsonObject> json(final boolean hidesOlderHashes)
+    List<ObjectNode> json(final boolean hidesOlderHashes)
     {
         return shown.stream().map((summary) -> json(summary, hidesOlderHashes && summary.coversSecrets())).toList();
     }
 
-    private static JsonObject json(final SnapshotSummary summary, final boolean isHidden)
+    private static ObjectNode json(final SnapshotSummary summary, final boolean isHidden)
     {
-        return new JsonObject().put("logPosition", summary.logPosition())
+        return JsonNodeFactory.instance.objectNode().put("logPosition", summary.logPosition())
             .put("leadershipTermId", summary.leadershipTermId()).put("timeNs", summary.timestampNs())
             .put("bytes", summary.bytes()).put("recordingId", summary.recordingId())
             .put("hash", isHidden ? "" : summary.hash()).put("businessHash", isHidden ? "" : summary.businessHash())

@@ -1,6 +1,6 @@
 package io.gavel.cluster;
 
-import io.gavel.monitoring.JsonObject;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -56,7 +56,7 @@ final class SnapshotTimes
     }
 
     /** Appends fields to a JSON object. */
-    void appendTo(final JsonObject json)
+    void appendTo(final ObjectNode json)
     {
         json.put("snapshotPauseMs", pauseMs).put("snapshotBytes", bytes).put("snapshotLoadMs", loadMs);
     }

@@ -1,6 +1,7 @@
 package io.gavel.cluster;
 
-import io.gavel.monitoring.JsonObject;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -113,13 +114,13 @@ final class StartTimes
     }
 
     /** Appends a field to a JSON object. */
-    void appendTo(final JsonObject json)
+    void appendTo(final ObjectNode json)
     {
-        final JsonObject start = new JsonObject();
+        final ObjectNode start = JsonNodeFactory.instance.objectNode();
         for (final Phase phase : Phase.values())
         {
             start.put(phase.text + "Ms", durationsMs.get(phase.ordinal()));
         }
-        json.put("start", start.put("logCommands", logCommands).put("totalMs", totalMs()));
+        json.set("start", start.put("logCommands", logCommands).put("totalMs", totalMs()));
     }
 }

@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.atomic.AtomicBoolean;
-import io.gavel.monitoring.JsonObject;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 class SnapshotTimesTest
 {
@@ -33,7 +34,7 @@ class SnapshotTimesTest
 
     private String json()
     {
-        final JsonObject json = new JsonObject();
+        final ObjectNode json = JsonNodeFactory.instance.objectNode();
         times.appendTo(json);
         return json.toString();
     }

@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gavel.monitoring.JsonObject;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The phases of a start, told once each. */
 class StartTimesTest
@@ -14,7 +15,7 @@ class StartTimesTest
 
     private String json()
     {
-        final JsonObject json = new JsonObject();
+        final ObjectNode json = JsonNodeFactory.instance.objectNode();
         times.appendTo(json);
         return json.toString();
     }

@@ -6,7 +6,6 @@ import io.gavel.client.FundingTerms;
 import io.gavel.client.Payment;
 import io.gavel.cluster.metrics.FundingFigures;
 import io.gavel.engine.shard.SharedDebts;
-import io.gavel.monitoring.JsonObject;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
@@ -14,6 +13,8 @@ import io.gavel.schema.Role;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -117,7 +118,7 @@ class AnnouncedDebtsTest extends TwoShards
         scene.pass(12 * VirtualTime.SECOND);
         assertEquals(INSUFFICIENT_BALANCE, payOut(2));
         final FundingFigures figures = new FundingFigures();
-        final JsonObject status = new JsonObject();
+        final ObjectNode status = JsonNodeFactory.instance.objectNode();
         figures.look(first.venue());
         figures.appendTo(status);
         assertTrue(status.toString().contains("of account 1 in AAA"), status::toString);

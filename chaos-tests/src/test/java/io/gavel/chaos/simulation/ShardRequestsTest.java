@@ -5,7 +5,6 @@ import io.gavel.client.CorporateActionDesk;
 import io.gavel.client.FundingDesk;
 import io.gavel.client.FundingTerms;
 import io.gavel.cluster.metrics.ShardFigures;
-import io.gavel.monitoring.JsonObject;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
@@ -13,6 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -139,7 +140,7 @@ class ShardRequestsTest extends TwoShards
         first.restart();
 
         final ShardFigures figures = new ShardFigures();
-        final JsonObject status = new JsonObject();
+        final ObjectNode status = JsonNodeFactory.instance.objectNode();
         figures.look(first.venue());
         figures.appendTo(status);
         assertTrue(status.toString().contains("\"moveBack\":\"BBB 1\""), status::toString);

@@ -1,7 +1,7 @@
 package io.gavel.cluster.config;
 
 import io.gavel.monitoring.HealthPages;
-import io.gavel.monitoring.JsonObject;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -53,8 +53,9 @@ public record OtherProcesses(Map<String, String> addresses)
     /** Asks them, for four seconds at most. Each answer is quoted as it came, and empty if there was none. */
     public String json()
     {
-        return new JsonObject().put("processes", HealthPages.fetch(addresses, TIMEOUT).entrySet().stream()
-            .map((page) -> new JsonObject().put("name", page.getKey()).put("address", addresses.get(page.getKey()))
-            .put("answer", page.getValue())).toList()).toString();
+        return JsonNodeFactory.instance.objectNode()
+            .putPOJO("processes", HealthPages.fetch(addresses, TIMEOUT).entrySet().stream()
+            .map((page) -> JsonNodeFactory.instance.objectNode().put("name", page.getKey())
+            .put("address", addresses.get(page.getKey())).put("answer", page.getValue())).toList()).toString();
     }
 }

@@ -2,8 +2,9 @@ package io.gavel.cluster.metrics;
 
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Capacity;
-import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Duration;
 import java.util.function.ToLongFunction;
@@ -70,12 +71,12 @@ final class Bound
         return max;
     }
 
-    JsonObject json()
+    ObjectNode json()
     {
         final double seconds = secondsLeft;
 
-        return new JsonObject().put("bound", name).put("used", used).put("max", max).put("near", isNear)
-            .put("rateKnown", !Double.isNaN(seconds))
+        return JsonNodeFactory.instance.objectNode().put("bound", name).put("used", used).put("max", max)
+            .put("near", isNear).put("rateKnown", !Double.isNaN(seconds))
             .put("secondsLeft", Double.isFinite(seconds) ? (long)Math.ceil(seconds) : -1);
     }
 

@@ -4,8 +4,9 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.Admission;
 import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.capacity.Table;
-import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.Stream;
@@ -51,17 +52,18 @@ public final class CapacityUse
     }
 
     /** One JSON object, for a node whose heap holds so much. */
-    public JsonObject jsonObject(final long nodeMaxBytes)
+    public ObjectNode jsonObject(final long nodeMaxBytes)
     {
-        return new JsonObject().put("bytes", capacityBytes).put("usedBytes", usedBytes).put("neededBytes", neededBytes)
+        return JsonNodeFactory.instance.objectNode().put("bytes", capacityBytes).put("usedBytes", usedBytes)
+            .put("neededBytes", neededBytes)
             .put("nodeMaxBytes", nodeMaxBytes).put("diskFull", isDiskFull).put("heaviestParticipantId", heaviestId)
-            .put("heaviestBytes", heaviestBytes).put("tables", Stream.of(TABLES).map(this::json).toList());
+            .put("heaviestBytes", heaviestBytes).putPOJO("tables", Stream.of(TABLES).map(this::json).toList());
     }
 
-    private JsonObject json(final Table table)
+    private ObjectNode json(final Table table)
     {
-        return new JsonObject().put("table", Meters.label(table)).put("usedBytes", liveBytes.get(table.ordinal()))
-            .put("shareBytes", table.shareBytes(capacityBytes));
+        return JsonNodeFactory.instance.objectNode().put("table", Meters.label(table))
+            .put("usedBytes", liveBytes.get(table.ordinal())).put("shareBytes", table.shareBytes(capacityBytes));
     }
 
     public void register(final Meters meters)

@@ -3,9 +3,10 @@ package io.gavel.cluster.metrics;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Custody;
 import io.gavel.engine.funding.Forgetting;
-import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
 import io.gavel.venue.Feature;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -89,16 +90,16 @@ public final class FundingFigures
     }
 
     /** The same figures, for the node's status. */
-    public JsonObject waitSeconds(final long nowNs)
+    public ObjectNode waitSeconds(final long nowNs)
     {
-        final JsonObject json = new JsonObject();
+        final ObjectNode json = JsonNodeFactory.instance.objectNode();
         ages.seconds(nowNs).forEach(json::put);
 
         return json;
     }
 
     /** Adds the first holds, and the first symbols of the assets that wait, and of those that wait for each party. */
-    public void appendTo(final JsonObject json)
+    public void appendTo(final ObjectNode json)
     {
         if (!holds.isEmpty())
         {
@@ -107,9 +108,9 @@ public final class FundingFigures
         final List<String> symbols = unreconciled;
         if (!symbols.isEmpty())
         {
-            json.put("unreconciledAssets", symbols);
-            json.put("assetsAwaitingStaff", awaitingStaff);
-            json.put("assetsAwaitingCustodian", awaitingCustodian);
+            json.putPOJO("unreconciledAssets", symbols);
+            json.putPOJO("assetsAwaitingStaff", awaitingStaff);
+            json.putPOJO("assetsAwaitingCustodian", awaitingCustodian);
         }
     }
 }

@@ -1,8 +1,9 @@
 package io.gavel.cluster.metrics;
 
 import io.gavel.engine.risk.KillSwitches;
-import io.gavel.monitoring.JsonObject;
 import io.gavel.schema.Scope;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -65,13 +66,13 @@ public final class KillFigures
     }
 
     /** Adds the field {@code killSwitches}: their count, and the first ids of each kind. */
-    public void appendTo(final JsonObject json)
+    public void appendTo(final ObjectNode json)
     {
         final Tally tally = newest;
         if (null != tally)
         {
-            json.put("killSwitches", new JsonObject().put("count", tally.ofStaff)
-                .put("participants", tally.participantIds).put("accounts", tally.accountIds));
+            json.set("killSwitches", JsonNodeFactory.instance.objectNode().put("count", tally.ofStaff)
+                .putPOJO("participants", tally.participantIds).putPOJO("accounts", tally.accountIds));
         }
     }
 }

@@ -3,9 +3,10 @@ package io.gavel.cluster.metrics;
 import io.gavel.engine.Venue;
 import io.gavel.engine.market.Markets;
 import io.gavel.engine.shard.state.Shards;
-import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
 import io.gavel.venue.ShardMap;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.Map;
@@ -95,14 +96,15 @@ public final class ShardFigures
     }
 
     /** Adds the field {@code shard}, where the venue has shards. */
-    public void appendTo(final JsonObject json)
+    public void appendTo(final ObjectNode json)
     {
         final Figures now = known();
         if (now.map.isSharded())
         {
-            json.put("shard", new JsonObject().put("id", now.map.ownId()).put("map", now.map.text())
+            json.set("shard", JsonNodeFactory.instance.objectNode().put("id", now.map.ownId())
+                .put("map", now.map.text())
                 .put("copies", now.copies).put("restored", now.isRestored).put("movingAsset", now.movingAsset)
-                .put("assetsOwed", now.assetsOwed).put("sent", now.sentSeqs).put("received", now.receivedSeqs)
+                .put("assetsOwed", now.assetsOwed).putPOJO("sent", now.sentSeqs).putPOJO("received", now.receivedSeqs)
                 .put("courierSilenceMs", hasSeenCourier ? courierSilenceMs() : -1)
                 .put("controlsHash", now.controlsHash).put("behind", isBehind).put("lacksRoom", lacksRoom)
                 .put("lease", lease).put("leaseMs", leaseMs).put("moveBack", moveBack));

@@ -8,8 +8,8 @@ import io.gavel.engine.id.Ids;
 import io.gavel.engine.id.Lineage;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.rule.Limits;
-import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -168,7 +168,7 @@ public final class TableUse
     }
 
     /** The bounds that the venue's behaviour has. */
-    public List<JsonObject> json()
+    public List<ObjectNode> json()
     {
         return bounds.stream().filter(bound -> bound.max() > 0).map(Bound::json).toList();
     }

@@ -15,7 +15,6 @@ import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.NodeStorage;
 import io.gavel.cluster.storage.Recording;
 import io.gavel.cluster.storage.StorageException;
-import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
 import io.gavel.process.Threads;
 import io.gavel.threads.VitalThreads;
@@ -25,6 +24,7 @@ import io.gavel.venue.LogProgress;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -318,7 +318,7 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
     }
 
     /** What the node keeps, and for whom, as a JSON object. */
-    public JsonObject jsonObject()
+    public ObjectNode jsonObject()
     {
         return status().json(settings.limits().holdBytes());
     }

@@ -1,8 +1,9 @@
 package io.gavel.cluster.retention;
 
-import io.gavel.monitoring.JsonObject;
 import io.gavel.monitoring.Meters;
 import io.gavel.venue.ConsumerPlace;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -44,9 +45,10 @@ record RetentionStatus(boolean isOn, long logStart, long logEnd, long eventsStar
                 " MiB from being deleted." : "";
         }
 
-        JsonObject json(final long holdBytes)
+        ObjectNode json(final long holdBytes)
         {
-            return new JsonObject().put("name", place.name()).put("storedEvents", place.eventPosition())
+            return JsonNodeFactory.instance.objectNode().put("name", place.name())
+                .put("storedEvents", place.eventPosition())
                 .put("storedLog", place.logPosition()).put("silentMs", silentMs).put("lagBytes", lagBytes)
                 .put("heldBytes", heldBytes).put("lost", isLost).put("warning", warning(holdBytes))
                 .put("diskLow", isDiskLow);
@@ -54,12 +56,12 @@ record RetentionStatus(boolean isOn, long logStart, long logEnd, long eventsStar
     }
 
     /** The names of its fields differ from all others of the node's status. */
-    JsonObject json(final long holdBytes)
+    ObjectNode json(final long holdBytes)
     {
-        return new JsonObject().put("on", isOn).put("logStart", logStart).put("logEnd", logEnd)
+        return JsonNodeFactory.instance.objectNode().put("on", isOn).put("logStart", logStart).put("logEnd", logEnd)
             .put("eventsStart", eventsStart).put("coldStart", coldStart).put("coldBytes", coldBytes)
             .put("problem", problem)
-            .put("consumers", consumers.stream().map((reader) -> reader.json(holdBytes)).toList());
+            .putPOJO("consumers", consumers.stream().map((reader) -> reader.json(holdBytes)).toList());
     }
 
     static void register(final Meters meters, final Supplier<RetentionStatus> status)

@@ -2,8 +2,8 @@ package io.gavel.cluster.warmup;
 
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.snapshot.FrozenSnapshot;
-import io.gavel.monitoring.JsonObject;
 import io.gavel.threads.Daemons;
+import tools.jackson.databind.node.ObjectNode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -38,7 +38,7 @@ public final class WarmUp
         public static final Result NONE = new Result(0, 0, 0);
 
         /** Adds it to a node's status. */
-        public void appendTo(final JsonObject json)
+        public void appendTo(final ObjectNode json)
         {
             json.put("warmUpCommands", commands).put("warmUpMs", TimeUnit.NANOSECONDS.toMillis(elapsedNs))
                 .put("warmUpWaitedMs", TimeUnit.NANOSECONDS.toMillis(waitedNs));

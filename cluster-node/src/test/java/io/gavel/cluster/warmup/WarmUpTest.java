@@ -1,6 +1,5 @@
 package io.gavel.cluster.warmup;
 
-import io.gavel.monitoring.JsonObject;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.EngineOutput;
 import io.gavel.schema.ExecType;
@@ -9,6 +8,8 @@ import io.gavel.schema.MessageHeaderDecoder;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.EnumMap;
 import java.util.Map;
@@ -65,7 +66,7 @@ class WarmUpTest
     void shouldDoNothingWhereItIsNotWanted()
     {
         assertEquals(WarmUp.Result.NONE.commands(), WarmUp.begin(0).await().commands());
-        final JsonObject json = new JsonObject();
+        final ObjectNode json = JsonNodeFactory.instance.objectNode();
         new WarmUp.Result(64, 2_000_000, 1_000_000).appendTo(json);
         assertEquals("{\"warmUpCommands\":64,\"warmUpMs\":2,\"warmUpWaitedMs\":1}", json.toString());
     }

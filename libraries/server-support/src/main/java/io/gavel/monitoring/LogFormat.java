@@ -1,11 +1,13 @@
 package io.gavel.monitoring;
 
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
-import java.util.HexFormat;
 
 /** How a log line looks. It is one line in either format, whatever the message holds. */
 public enum LogFormat
@@ -52,20 +54,20 @@ public enum LogFormat
     public String line(
         final Instant time, final String level, final String logger, final String message, final Throwable thrown)
     {
-        final StringBuilder line = new StringBuilder();
         final Instant shown = time.truncatedTo(ChronoUnit.MILLIS);
         if (JSON == this)
         {
-            line.append("{\"time\":\"").append(shown).append("\",\"level\":").append(quote(level))
-                .append(",\"logger\":").append(quote(logger)).append(",\"message\":").append(quote(message));
+            final ObjectNode json = JsonNodeFactory.instance.objectNode().put("time", shown.toString())
+                .put("level", level).put("logger", logger).put("message", message);
             if (null != thrown)
             {
                 final StringWriter trace = new StringWriter();
                 thrown.printStackTrace(new PrintWriter(trace));
-                line.append(",\"exception\":").append(quote(trace.toString()));
+                json.put("exception", trace.toString());
             }
-            return line.append('}').toString();
+            return json.toString();
         }
+        final StringBuilder line = new StringBuilder();
         line.append(shown).append(' ').append(level).append(' ').append(message);
         Throwable cause = thrown;
         for (int depth = 0; null != cause && depth < CAUSES_MAX; depth++, cause = cause.getCause())
@@ -75,23 +77,5 @@ public enum LogFormat
                 .findFirst().ifPresent((frame) -> line.append(" at ").append(frame));
         }
         return line.toString().replaceAll("\\p{Cntrl}+", " ");
-    }
-
-    /** A text as a JSON string. */
-    public static String quote(final String text)
-    {
-        final StringBuilder json = new StringBuilder("\"");
-        for (final char letter : text.toCharArray())
-        {
-            if (letter < ' ')
-            {
-                json.append("\\u").append(HexFormat.of().toHexDigits(letter));
-            }
-            else
-            {
-                json.append('"' == letter || '\\' == letter ? "\\" : "").append(letter);
-            }
-        }
-        return json.append('"').toString();
     }
 }

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.gavel.process.Threads;
 import io.gavel.venue.DriverFiles;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -54,7 +55,8 @@ public final class MonitorServer implements AutoCloseable
 
         public static Page error(final int status, final String code, final String message)
         {
-            return json(status, "{\"error\":\"" + code + "\",\"message\":" + LogFormat.quote(message) + "}");
+            return json(status,
+                JsonNodeFactory.instance.objectNode().put("error", code).put("message", message).toString());
         }
     }
 
@@ -100,9 +102,9 @@ public final class MonitorServer implements AutoCloseable
         final List<String> problems = DriverFiles.mendAll() ?
             monitored.problems() : List.of("its files in shared memory are lost, so it needs a restart");
 
-        return Page.json(problems.isEmpty() ? 200 : 503, new JsonObject()
-            .put("status", problems.isEmpty() ? "UP" : "DOWN").put("problems", problems)
-            .put("warnings", monitored.warnings()).toString());
+        return Page.json(problems.isEmpty() ? 200 : 503, JsonNodeFactory.instance.objectNode()
+            .put("status", problems.isEmpty() ? "UP" : "DOWN").putPOJO("problems", problems)
+            .putPOJO("warnings", monitored.warnings()).toString());
     }
 
     private synchronized Page scrape()

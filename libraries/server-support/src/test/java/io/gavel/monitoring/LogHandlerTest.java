@@ -49,7 +49,7 @@ class LogHandlerTest
         assertEquals(2, lines().size());
         assertTrue(lines().get(0).contains("<- java.io.IOException: d at io.gavel."), lines().get(0));
         assertTrue(lines().get(1).startsWith("{\"time\":\"1970-01-01T00:00:00.001Z\",\"level\":\"WARNING\"," +
-            "\"logger\":\"feed\",\"message\":\"a\\u000a\\\"b\\\\\",\"exception\":\"java.lang.Illegal"), lines().get(1));
+            "\"logger\":\"feed\",\"message\":\"a\\n\\\"b\\\\\",\"exception\":\"java.lang.Illegal"), lines().get(1));
     }
 
     private LogHandler handler(final LogFormat format)

@@ -68,7 +68,8 @@ public final class AlertJson
 
     static String subscribed(final long triggerId)
     {
-        return "{\"channel\":\"alerts\",\"type\":\"subscribed\",\"triggerId\":" + triggerId + "}";
+        return Json.object(json -> json.writeStringProperty("channel", "alerts")
+            .writeStringProperty("type", "subscribed").writeNumberProperty("triggerId", triggerId));
     }
 
     static byte[] frame(final Trigger trigger)

@@ -9,11 +9,14 @@ import io.gavel.venue.FundsCodes;
 import io.gavel.venue.Listing;
 import io.gavel.venue.OrderParties;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.Int2ObjectHashMap;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.io.SerializedString;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.ByteArrayBuilder;
 
 import java.math.BigDecimal;
-import java.util.StringJoiner;
-import java.util.stream.Collectors;
+import java.util.Map;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -23,11 +26,12 @@ final class EventFormat
 {
     private static final byte[] VENUE_KEY = "venue".getBytes(UTF_8);
     private static final int AVERAGE_DECIMALS = 4;
+    private static final JsonFactory JSON = JsonFactory.builder().rootValueSeparator((String)null).build();
 
     private final EventLayout layout;
     private final ListingLog listings;
-    private final JsonText json;
-    private final byte[] head;
+    private final ByteArrayBuilder bytes = new ByteArrayBuilder();
+    private final JsonGenerator json;
     private final Member[] members;
     private final EventField instrumentId;
     private final EventField assetId;
@@ -41,17 +45,15 @@ final class EventFormat
     private final boolean changesListings;
 
     /** A field, prepared for writing. */
-    private record Member(
-        EventField field, byte[] label, byte[] plainLabel, Int2ObjectHashMap<byte[]> values, EventField unit)
+    private record Member(EventField field, SerializedString name, SerializedString plainName, EventField unit)
     {
     }
 
-    EventFormat(final EventLayout layout, final ListingLog listings, final JsonText json)
+    EventFormat(final EventLayout layout, final ListingLog listings)
     {
         this.layout = layout;
         this.listings = listings;
-        this.json = json;
-        head = ("{\"type\":\"" + layout.name() + "\",\"id\":").getBytes(UTF_8);
+        json = JSON.createGenerator(ObjectWriteContext.empty(), bytes);
         members = layout.exported().stream().map(this::member).toArray(Member[]::new);
         instrumentId = layout.field("instrumentId");
         assetId = layout.field("assetId");
@@ -67,10 +69,8 @@ final class EventFormat
 
     private Member member(final EventField field)
     {
-        final Int2ObjectHashMap<byte[]> values = new Int2ObjectHashMap<>();
-        field.type().values().forEach((value, name) -> values.put(value, JsonText.member(field.name(), name)));
         return new Member(
-            field, JsonText.label(field.name()), JsonText.label(field.plainName()), values, layout.unitOf(field));
+            field, new SerializedString(field.name()), new SerializedString(field.plainName()), layout.unitOf(field));
     }
 
     boolean isPublic()
@@ -113,10 +113,10 @@ final class EventFormat
 
     byte[] value(final long id, final DirectBuffer buffer, final int offset, final Instrument instrument)
     {
-        json.raw(head).quoted(id);
+        json.writeStartObject().writeStringProperty("type", layout.name()).writeStringProperty("id", Long.toString(id));
         if (null != instrument && !hasSymbol)
         {
-            json.raw(instrument.symbolMember());
+            json.writeStringProperty("symbol", instrument.listing().symbol());
         }
         final int blockEnd = MessageHeaderDecoder.ENCODED_LENGTH + (buffer.getShort(offset, LITTLE_ENDIAN) & 0xFFFF);
         int textOffset = offset + blockEnd;
@@ -125,12 +125,12 @@ final class EventFormat
             if (Kind.VARIABLE_TEXT == member.field.kind())
             {
                 final int length = buffer.getByte(textOffset) & 0xFF;
-                json.raw(member.label).text(buffer, textOffset + 1, length);
+                writeText(member, buffer, textOffset + 1, length);
                 textOffset += 1 + length;
             }
             else if (null != exactRole && exactRole.offset() < blockEnd && "role".equals(member.field.name()))
             {
-                writeEnum(member.values.get((int)exactRole.number(buffer, offset)));
+                writeEnum(member, (int)exactRole.number(buffer, offset));
             }
             else if (member.field.offset() < blockEnd)
             {
@@ -141,15 +141,32 @@ final class EventFormat
         {
             writeParties(OrderParties.read(buffer, offset + parties.offset()));
         }
-        return json.end();
+        json.writeEndObject().flush();
+        final byte[] value = bytes.toByteArray();
+        bytes.reset();
+        return value;
     }
 
     private void writeParties(final OrderParties ofOrder)
     {
-        final StringJoiner text = new StringJoiner(",", ",\"parties\":{", "}").setEmptyValue("");
-        ofOrder.fields().forEach(
-            (name, value) -> text.add('"' + name + "\":" + (value instanceof String word ? '"' + word + '"' : value)));
-        json.raw(text.toString().getBytes(UTF_8));
+        final Map<String, Object> fields = ofOrder.fields();
+        if (fields.isEmpty())
+        {
+            return;
+        }
+        json.writeObjectPropertyStart("parties");
+        fields.forEach((name, value) ->
+        {
+            if (value instanceof Boolean flag)
+            {
+                json.writeBooleanProperty(name, flag);
+            }
+            else
+            {
+                json.writeStringProperty(name, value.toString());
+            }
+        });
+        json.writeEndObject();
     }
 
     private void write(final Member member, final DirectBuffer buffer, final int offset, final Instrument instrument)
@@ -158,16 +175,17 @@ final class EventFormat
         final long value = Kind.TEXT == field.kind() ? 0 : field.number(buffer, offset);
         switch (field.kind())
         {
-            case INT -> json.raw(member.label).number(value);
-            case LONG -> json.raw(member.label).quoted(value);
-            case UNSIGNED_LONG -> json.raw(member.label).quoted(Long.toUnsignedString(value));
-            case TEXT -> json.raw(member.label).text(buffer, offset + field.offset(), field.type().length());
-            case ENUM -> writeEnum(member.values.get((int)value));
-            case TERMS -> json.raw(member.label).raw(OrderParties.Term.setOf((int)value).stream()
-                .map(term -> '"' + term.name() + '"').collect(Collectors.joining(",", "[", "]")).getBytes(UTF_8));
+            case INT -> json.writeName(member.name).writeNumber(value);
+            case LONG -> writeCount(member, value);
+            case UNSIGNED_LONG -> json.writeName(member.name).writeString(Long.toUnsignedString(value));
+            case TEXT -> writeText(member, buffer, offset + field.offset(), field.type().length());
+            case ENUM -> writeEnum(member, (int)value);
+            case TERMS -> writeTerms(member, (int)value);
             case ASSET_ID -> writeAsset(member, (int)value);
-            case DECIMAL -> json.raw(member.label).decimal(value, 1, (int)member.unit.number(buffer, offset));
-            case TICK_SIZE -> json.raw(member.label).quoted(trimmed(value, Listing.TICK_SIZE_DECIMALS));
+            case DECIMAL ->
+                writeDecimal(member.name, BigDecimal.valueOf(value, (int)member.unit.number(buffer, offset)));
+            case TICK_SIZE ->
+                writeDecimal(member.name, BigDecimal.valueOf(value, Listing.TICK_SIZE_DECIMALS).stripTrailingZeros());
             case AMOUNT -> writeAmount(member, value, null == member.unit && null != instrument ?
                 instrument.listing().quote() : asset(member.unit, buffer, offset));
             case PRICE -> writeSteps(member, isLackingAmount(field, buffer, offset) ? 0 : value, instrument);
@@ -181,20 +199,50 @@ final class EventFormat
             FundsCodes.namesAmounts(rejectReason.number(buffer, offset), lastPx.number(buffer, offset));
     }
 
-    private void writeEnum(final byte[] value)
+    // As a string, since JavaScript would round it.
+    private void writeCount(final Member member, final long count)
     {
-        if (null != value)
+        json.writeName(member.name).writeString(Long.toString(count));
+    }
+
+    private void writeDecimal(final SerializedString name, final BigDecimal value)
+    {
+        json.writeName(name).writeString(value.toPlainString());
+    }
+
+    /** Writes UTF-8 that is padded with zeros. A rejected command may have any bytes there. */
+    private void writeText(final Member member, final DirectBuffer buffer, final int offset, final int paddedLength)
+    {
+        int length = paddedLength;
+        while (length > 0 && 0 == buffer.getByte(offset + length - 1))
         {
-            json.raw(value);
+            length--;
         }
+        json.writeName(member.name).writeString(buffer.getStringWithoutLengthUtf8(offset, length));
+    }
+
+    private void writeEnum(final Member member, final int value)
+    {
+        final String name = member.field.type().values().get(value);
+        if (null != name)
+        {
+            json.writeName(member.name).writeString(name);
+        }
+    }
+
+    private void writeTerms(final Member member, final int terms)
+    {
+        json.writeName(member.name).writeStartArray();
+        OrderParties.Term.setOf(terms).forEach(term -> json.writeString(term.name()));
+        json.writeEndArray();
     }
 
     private void writeAsset(final Member member, final int id)
     {
-        json.raw(member.label).number(id);
+        json.writeName(member.name).writeNumber(id);
         if (null != listings.asset(id))
         {
-            json.raw(member.plainLabel).quoted(listings.asset(id).symbol());
+            json.writeName(member.plainName).writeString(listings.asset(id).symbol());
         }
     }
 
@@ -207,11 +255,11 @@ final class EventFormat
         }
         if (null == asset)
         {
-            json.raw(member.label).quoted(minor);
+            writeCount(member, minor);
         }
         else
         {
-            json.raw(member.plainLabel).decimal(minor, 1, asset.decimals());
+            writeDecimal(member.plainName, BigDecimal.valueOf(minor, asset.decimals()));
         }
     }
 
@@ -219,21 +267,16 @@ final class EventFormat
     {
         if (null == instrument)
         {
-            json.raw(member.label).quoted(steps);
+            writeCount(member, steps);
             return;
         }
-        json.raw(member.plainLabel);
-        switch (member.field.kind())
+        final Listing listing = instrument.listing();
+        writeDecimal(member.plainName, switch (member.field.kind())
         {
-            case PRICE -> json.decimal(steps, instrument.tick(), instrument.tickDecimals());
-            case AVERAGE_PRICE -> json.decimal(steps, instrument.tick(), instrument.tickDecimals() + AVERAGE_DECIMALS);
-            case QUANTITY -> json.decimal(steps, instrument.lot(), instrument.lotDecimals());
-            default -> json.quoted(trimmed(steps, instrument.listing().base().decimals()));
-        }
-    }
-
-    private static String trimmed(final long unscaled, final int decimals)
-    {
-        return BigDecimal.valueOf(unscaled, decimals).stripTrailingZeros().toPlainString();
+            case PRICE -> BigDecimal.valueOf(steps).multiply(listing.tick());
+            case AVERAGE_PRICE -> BigDecimal.valueOf(steps, AVERAGE_DECIMALS).multiply(listing.tick());
+            case QUANTITY -> BigDecimal.valueOf(steps).multiply(listing.lot());
+            default -> BigDecimal.valueOf(steps, listing.base().decimals()).stripTrailingZeros();
+        });
     }
 }

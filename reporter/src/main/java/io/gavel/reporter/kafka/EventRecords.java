@@ -35,8 +35,7 @@ final class EventRecords
         this.listings = listings;
         this.epoch = epoch;
         this.listener = listener;
-        final JsonText json = new JsonText();
-        EventLayout.all().forEach(layout -> formats.put(layout.templateId(), new EventFormat(layout, listings, json)));
+        EventLayout.all().forEach(layout -> formats.put(layout.templateId(), new EventFormat(layout, listings)));
     }
 
     /** Of the last event. */

@@ -17,6 +17,8 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -173,16 +175,23 @@ final class ExportSession implements EventListener, AutoCloseable
 
     private void tellRestored(final long keptSeq, final int keptEpoch, final int epoch)
     {
-        tellEveryPartition("{\"type\":\"Restored\",\"keptSeq\":\"" + keptSeq + "\",\"lastSeq\":\"" + lastSeq +
-            "\",\"keptId\":\"" + Epochs.id(keptEpoch, keptSeq) +
-            "\",\"lastId\":\"" + Epochs.id(records.epoch(), lastSeq) + "\",\"epoch\":" + epoch + "}");
+        tellEveryPartition(notice("Restored")
+            .put("keptSeq", Long.toString(keptSeq)).put("lastSeq", Long.toString(lastSeq))
+            .put("keptId", Long.toString(Epochs.id(keptEpoch, keptSeq)))
+            .put("lastId", Long.toString(Epochs.id(records.epoch(), lastSeq))).put("epoch", epoch));
         listings.takeBackAfter(keptSeq);
         committedListings = Math.min(committedListings, listings.messages().size());
         lastSeq = keptSeq;
     }
 
-    private void tellEveryPartition(final String notice)
+    private static ObjectNode notice(final String type)
     {
+        return JsonNodeFactory.instance.objectNode().put("type", type);
+    }
+
+    private void tellEveryPartition(final ObjectNode fields)
+    {
+        final String notice = fields.toString();
         LOGGER.log(Level.WARNING, "kafka export: every partition gets " + notice);
         for (final String topic : List.of(topics.publicTopic, topics.privateTopic))
         {
@@ -238,8 +247,8 @@ final class ExportSession implements EventListener, AutoCloseable
         {
             tellRestored(keptSeq, epochs[0].epochOf(keptSeq), epochs[0].current());
         }
-        tellEveryPartition("{\"type\":\"Skipped\",\"firstSeq\":\"" + (lastSeq + 1) +
-            "\",\"lastSeq\":\"" + snapshot.place().eventSeq() + "\"}");
+        tellEveryPartition(notice("Skipped").put("firstSeq", Long.toString(lastSeq + 1))
+            .put("lastSeq", Long.toString(snapshot.place().eventSeq())));
         listings.addSnapshot(snapshot.records());
         goOnBehind(snapshot.place());
     }

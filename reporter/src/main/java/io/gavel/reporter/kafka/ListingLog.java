@@ -30,15 +30,12 @@ final class ListingLog
     private Listings listings;
     private TypedEvents listener;
 
-    /** A listing, prepared for writing. A tick is tick / 10^tickDecimals, and a lot likewise. */
-    record Instrument(
-        Listing listing, byte[] key, byte[] symbolMember, long tick, int tickDecimals, long lot, int lotDecimals)
+    /** A listing, with the key of its records. */
+    record Instrument(Listing listing, byte[] key)
     {
         private Instrument(final Listing listing)
         {
-            this(listing, listing.symbol().getBytes(UTF_8), JsonText.member("symbol", listing.symbol()),
-                listing.tick().unscaledValue().longValueExact(), listing.tick().scale(),
-                listing.lot().unscaledValue().longValueExact(), listing.lot().scale());
+            this(listing, listing.symbol().getBytes(UTF_8));
         }
     }
 

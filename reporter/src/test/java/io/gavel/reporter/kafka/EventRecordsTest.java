@@ -287,7 +287,7 @@ class EventRecordsTest
                 feed(new EventEncoder().asset(1, "USD", 2).asset(2, "BTC", 8)
                     .instrument(1, "BTC/USD", 2, 1, 50 * EventEncoder.CENT, 2_000_000));
                 final MessageDecoderFlyweight decoder = randomEvent(layout, random);
-                final EventFormat format = new EventFormat(layout, listings, new JsonText());
+                final EventFormat format = new EventFormat(layout, listings);
                 final JsonNode json = parse(format.value(1, buffer, 0, listings.instrument(1)));
                 for (final EventField field : layout.exported())
                 {
