@@ -1,15 +1,19 @@
 package io.gavel.gateway;
 
 import io.gavel.suite.Prerequisites;
+import io.gavel.text.TrustFile;
 import io.gavel.tls.CertifiedKey;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -57,5 +61,24 @@ class KeyFormatsTest
         openssl(convert + " -in key -aes128 -passout pass:secret -out locked");
 
         assertTrue(assertThrows(IOException.class, () -> read("locked")).getMessage().contains("has a password"));
+    }
+
+    @Test
+    void shouldReadFilesAsEditorsSaveThemAndNameOneThatIsCutOff() throws Exception
+    {
+        openssl("ecparam -genkey -name prime256v1 -out key");
+        openssl("req -x509 -subj /CN=a -key key -out chain");
+        final Path chain = directory.resolve("chain");
+        for (final Path file : List.of(chain, directory.resolve("key")))
+        {
+            Files.writeString(file, "\uFEFF  " + Files.readString(file).replace("\n", " \r\n  "));
+        }
+        assertEquals("CN=a", read("key").toString());
+        TrustFile.read(chain);
+
+        Files.writeString(chain, Files.readString(chain).substring(0, 200));
+        assertEquals(chain + " ends in the middle of a CERTIFICATE",
+            assertThrows(IOException.class, () -> read("key")).getMessage());
+        assertTrue(assertThrows(IOException.class, () -> TrustFile.read(chain)).getMessage().startsWith(chain + ": "));
     }
 }

@@ -72,6 +72,12 @@ public final class TextFile
         return read(file).lines().toList();
     }
 
+    /** The password in a file: its first line that is not empty, with any spaces. Empty where there is none. */
+    public static String password(final Path file) throws IOException
+    {
+        return read(file).lines().filter(line -> !line.isEmpty()).findFirst().orElse("");
+    }
+
     /** The keys and values of a file in the format of {@link Properties}. */
     public static Properties properties(final Path file) throws IOException
     {

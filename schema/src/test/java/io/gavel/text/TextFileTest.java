@@ -101,16 +101,9 @@ class TextFileTest
     }
 
     @Test
-    void shouldCleanPemAndLeaveDerAlone() throws IOException
+    void shouldFindAPasswordBelowEmptyLines() throws IOException
     {
-        final Path pem =
-            Files.writeString(directory.resolve("pem"), "\uFEFF -----BEGIN X----- \r\n\r\nAB\r\n-----END X-----");
-        assertEquals("-----BEGIN X-----\nAB\n-----END X-----\n", new String(PemFile.read(pem).readAllBytes(), UTF_8));
-        for (final String der : List.of("308201000d0a", "30820d0a20"))
-        {
-            final Path file = Files.write(directory.resolve("der"), HexFormat.of().parseHex(der));
-            assertEquals(der, HexFormat.of().formatHex(PemFile.read(file).readAllBytes()));
-        }
+        assertEquals(" a b", TextFile.password(Files.writeString(directory.resolve("p"), "\uFEFF\r\n a b\r\nc")));
     }
 
     private static String outcome(final byte[] bytes, final int step) throws IOException

@@ -1,17 +1,12 @@
 package io.gavel.client.transport;
 
-import io.gavel.text.PemFile;
+import io.gavel.text.TrustFile;
 import io.gavel.venue.Members;
 
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -70,26 +65,11 @@ public record Gateways(List<Members.Node> addresses, Members names, SSLContext t
     /** A context that trusts the certificates of a PEM file, and no others. */
     public static SSLContext trusting(final Path certificates)
     {
-        try (InputStream in = PemFile.read(certificates))
+        try
         {
-            final KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            for (final Certificate certificate : CertificateFactory.getInstance("X.509").generateCertificates(in))
-            {
-                store.setCertificateEntry("trusted-" + store.size(), certificate);
-            }
-            if (store.size() == 0)
-            {
-                throw new IllegalArgumentException(certificates + " is empty: expected certificates as PEM");
-            }
-            final TrustManagerFactory trust =
-                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(store);
-            final SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
+            return TrustFile.read(certificates);
         }
-        catch (final IOException | GeneralSecurityException e)
+        catch (final IOException e)
         {
             throw new IllegalArgumentException(
                 certificates + " cannot be read (" + e + "): expected certificates as PEM", e);

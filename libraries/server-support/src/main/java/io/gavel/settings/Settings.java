@@ -1,26 +1,20 @@
 package io.gavel.settings;
 
-import io.gavel.text.PemFile;
 import io.gavel.text.TextException;
 import io.gavel.text.TextFile;
+import io.gavel.text.TrustFile;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.Properties;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /** Reads values by their keys, without the spaces around them. Their owner words each refusal. */
 public final class Settings
@@ -132,13 +126,12 @@ public final class Settings
         }
     }
 
-    /** The first line of the file that a key names. */
+    /** The password in the file that a key names. */
     public String secret(final String key, final Path directory)
     {
         try
         {
-            final String secret =
-                TextFile.lines(directory.resolve(path(key, ""))).stream().findFirst().orElse("");
+            final String secret = TextFile.password(directory.resolve(path(key, "")));
             check(!secret.isEmpty(), key, "a file with the secret in its first line");
             return secret;
         }
@@ -151,23 +144,11 @@ public final class Settings
     /** A client's side of TLS, which trusts only the certificates in the PEM file that a key names. */
     public SSLContext trusting(final String key, final Path directory)
     {
-        try (InputStream file = PemFile.read(directory.resolve(path(key, ""))))
+        try
         {
-            final KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-            trusted.load(null, null);
-            for (final Certificate certificate : CertificateFactory.getInstance("X.509").generateCertificates(file))
-            {
-                trusted.setCertificateEntry("ca" + trusted.size(), certificate);
-            }
-            check(trusted.size() > 0, key, "a PEM file with a certificate");
-            final TrustManagerFactory trust =
-                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(trusted);
-            final SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
+            return TrustFile.read(directory.resolve(path(key, "")));
         }
-        catch (final IOException | GeneralSecurityException e)
+        catch (final IOException e)
         {
             throw wrong(key, "a PEM file with a certificate (" + e + ")");
         }

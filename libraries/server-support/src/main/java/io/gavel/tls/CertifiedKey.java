@@ -1,12 +1,11 @@
 package io.gavel.tls;
 
 import io.gavel.format.SyncedFiles;
-import io.gavel.text.PemFile;
+import io.gavel.text.TextFile;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +79,7 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain)
      */
     private static byte[] pkcs8(final Path keyFile, final X509Certificate certificate) throws IOException
     {
-        final String text = text(keyFile);
+        final String text = TextFile.read(keyFile);
         if (text.contains("BEGIN ENCRYPTED") || text.contains("4,ENCRYPTED"))
         {
             throw new IOException(keyFile + " has a password, which openssl pkey removes");
@@ -162,18 +161,10 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain)
             .generateCertificate(new ByteArrayInputStream(der));
     }
 
-    private static String text(final Path file) throws IOException
-    {
-        try (InputStream in = PemFile.read(file))
-        {
-            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
-        }
-    }
-
     private static List<byte[]> blocks(final Path file, final String label) throws IOException
     {
         final Matcher block =
-            Pattern.compile("-BEGIN [^-\\n]*" + label + "-+([\\w+/=\\s]*+)(-+END )?").matcher(text(file));
+            Pattern.compile("-BEGIN [^-\\n]*" + label + "-+([\\w+/=\\s\\h]*+)(-+END )?").matcher(TextFile.read(file));
         final List<byte[]> blocks = new ArrayList<>();
         while (block.find())
         {
@@ -215,7 +206,8 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain)
         return text.toString();
     }
 
-    private static String pem(final String label, final byte[] der)
+    /** One block of a PEM file. */
+    public static String pem(final String label, final byte[] der)
     {
         return "-----BEGIN " + label + "-----\n" + Base64.getMimeEncoder(64, new byte[]{ '\n' }).encodeToString(der) +
             "\n-----END " + label + "-----\n";

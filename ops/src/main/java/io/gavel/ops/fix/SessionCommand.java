@@ -14,7 +14,7 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.demo.DemoAccess;
 import io.gavel.ops.remote.VenueFile;
 import io.gavel.schema.Role;
-import io.gavel.text.PemFile;
+import io.gavel.tls.CertifiedKey;
 import io.gavel.trading.fix.FixVersion;
 import io.gavel.trading.fix.SessionDefinition;
 import io.gavel.trading.fix.SessionRegistry;
@@ -26,11 +26,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -201,13 +199,18 @@ final class SessionCommand extends CommandGroup
 
         private String fingerprint() throws IOException
         {
-            try (InputStream in = PemFile.read(certificate))
+            try
             {
-                return SessionDefinition.fingerprint(CertificateFactory.getInstance("X.509").generateCertificate(in));
+                return SessionDefinition.fingerprint(CertifiedKey.certificates(certificate).getFirst());
             }
-            catch (final CertificateException e)
+            catch (final FileSystemException e)
             {
-                throw output.wrongArgument("--certificate " + certificate + ": expected an X.509 certificate in PEM");
+                throw e;
+            }
+            catch (final IOException e)
+            {
+                throw output.wrongArgument("--certificate: expected an X.509 certificate in PEM, but " +
+                    e.getMessage());
             }
         }
     }

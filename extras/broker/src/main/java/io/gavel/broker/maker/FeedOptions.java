@@ -53,8 +53,7 @@ final class FeedOptions
         set("--snapshot-servers", snapshotServers, context::snapshotServers);
         if (passwordFile != null)
         {
-            set("--snapshot-password-file", TextFile.read(passwordFile).lines().findFirst().orElse(""),
-                context::password);
+            set("--snapshot-password-file", TextFile.password(passwordFile), context::password);
         }
         return context.conclude();
     }

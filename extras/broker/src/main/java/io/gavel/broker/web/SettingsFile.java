@@ -24,6 +24,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
@@ -272,7 +273,7 @@ public final class SettingsFile
 
     private String secret(final String key) throws IOException
     {
-        return TextFile.read(path(key)).lines().findFirst().filter(line -> !line.isBlank())
+        return Optional.of(TextFile.password(path(key))).filter(line -> !line.isBlank())
             .orElseThrow(() -> wrong(key, "the first line of that file is empty"));
     }
 

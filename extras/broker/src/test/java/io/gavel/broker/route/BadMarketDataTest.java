@@ -90,7 +90,7 @@ class BadMarketDataTest
 
             final String message = assertThrows(IllegalStateException.class, () -> client.get("/", "")).getMessage();
 
-            assertTrue(message.contains("the answer has more than 16777216 bytes"), message);
+            assertTrue(message.contains("exceeds capacity: 16777216"), message);
         }
         finally
         {

@@ -2,6 +2,7 @@ package io.gavel.ops.seal;
 
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.tls.CertifiedKey;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +26,6 @@ public final class SealKeys
     private static final String RSA = "RSA";
     private static final int BITS = 3_072;
     private static final int FILE_BYTES_MAX = 16 * 1024;
-    private static final int LINE_LENGTH = 64;
 
     private SealKeys()
     {
@@ -39,20 +39,13 @@ public final class SealKeys
             final KeyPairGenerator generator = KeyPairGenerator.getInstance(RSA);
             generator.initialize(BITS);
             final KeyPair pair = generator.generateKeyPair();
-            Secrets.write(privateFile, pem("PRIVATE KEY", pair.getPrivate().getEncoded()));
-            return pem("PUBLIC KEY", pair.getPublic().getEncoded());
+            Secrets.write(privateFile, CertifiedKey.pem("PRIVATE KEY", pair.getPrivate().getEncoded()));
+            return CertifiedKey.pem("PUBLIC KEY", pair.getPublic().getEncoded());
         }
         catch (final NoSuchAlgorithmException e)
         {
             throw new IllegalStateException("every JDK has RSA", e);
         }
-    }
-
-    private static String pem(final String label, final byte[] bytes)
-    {
-        return "-----BEGIN " + label + "-----\n" +
-            Base64.getMimeEncoder(LINE_LENGTH, new byte[]{'\n'}).encodeToString(bytes) + "\n-----END " + label +
-            "-----\n";
     }
 
     public static PublicKey readPublic(final Path file) throws IOException
