@@ -57,6 +57,7 @@ class FundingCommandsTest extends FundingFixture
 
         says("funding approve " + id + " --participant rita --why called", "is REQUESTED");
         says("funding take " + id + BANK, "is TAKEN");
+        sandbox.clock().advance(Duration.ofNanos(1));
         refused("funding take " + id + BANK, "is taken already, and may have been paid");
         says("funding take --again " + id + BANK, "is TAKEN");
         refused("funding cancel " + id + ALICE, "WRONG_PAYMENT_STATUS");

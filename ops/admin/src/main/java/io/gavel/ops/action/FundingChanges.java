@@ -44,11 +44,14 @@ public final class FundingChanges
     {
         return take(paymentId, desk ->
         {
-            if (VenueOptions.join(desk.payment(paymentId)).status() == PaymentStatus.TAKEN)
+            final CompletableFuture<AdminReport> answer = desk.take(paymentId);
+            final AdminReport report = VenueOptions.join(answer);
+            // A repeat changes nothing. A look before the take would let two at the same moment through.
+            if (!report.isRejected() && VenueOptions.join(desk.payment(paymentId)).changedNs() != report.timeNs())
             {
                 throw new CommandFailure(takenAlready(paymentId));
             }
-            return desk.take(paymentId);
+            return answer;
         });
     }
 
