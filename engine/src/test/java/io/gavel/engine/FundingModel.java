@@ -429,7 +429,8 @@ final class FundingModel
         mayLeave(row);
         rule(amount > 0 && amount >= of.minimum, BELOW_MINIMUM);
         rule(isWithin(of.dayLimit, amount, today), WITHDRAWAL_DAY_LIMIT);
-        rule(amount <= available(holding) - of.fee && !hasDebtor(holding), INSUFFICIENT_BALANCE);
+        rule(!hasDebtor(holding), TRADER_IN_DEBT);
+        rule(amount <= available(holding) - of.fee, INSUFFICIENT_BALANCE);
 
         return (result) ->
         {
@@ -909,7 +910,8 @@ final class FundingModel
         rule(!venue.corporateAction().freezes(owed.assetId), ACTION_UNDER_WAY);
         rule(debt > 0, ALREADY_SO);
         rule(!isWrittenOff || debt <= AMOUNT_MAX - venue.accounts().balances().total(owed.assetId), BALANCE_OVERFLOW);
-        rule(isWrittenOff || hasAccount(payer) && !hasDebtor(payer) && debt <= available(payer), INSUFFICIENT_BALANCE);
+        rule(isWrittenOff || !hasAccount(payer) || !hasDebtor(payer), TRADER_IN_DEBT);
+        rule(isWrittenOff || hasAccount(payer) && debt <= available(payer), INSUFFICIENT_BALANCE);
 
         return (result) ->
         {

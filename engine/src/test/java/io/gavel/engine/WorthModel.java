@@ -94,11 +94,11 @@ final class WorthModel
 
     private void onReport(final ExecutionReportDecoder report)
     {
-        if (RejectReason.DAY_NOTIONAL_LIMIT == report.rejectReason() || CancelReason.DAY_LIMIT == report.cancelReason())
+        if (RejectReason.DAY_WORTH_LIMIT == report.rejectReason() || CancelReason.DAY_LIMIT == report.cancelReason())
         {
             onStopped(report, LimitType.MAX_DAY_NOTIONAL, WorthType.MAX_DAY_WORTH);
         }
-        else if (RejectReason.OPEN_ORDERS_LIMIT == report.rejectReason())
+        else if (RejectReason.OPEN_WORTH_LIMIT == report.rejectReason())
         {
             onStopped(report, LimitType.MAX_OPEN_ORDERS, WorthType.MAX_OPEN_WORTH);
         }

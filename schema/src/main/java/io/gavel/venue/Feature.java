@@ -197,6 +197,8 @@ public enum Feature
     CONTROLLED_CUSTODY(23),
     /** Setting up the logons of a venue that has no account yet raises no alert. */
     QUIET_SET_UP(23),
+    /** Worth limits, debts and malformed parties have reject reasons of their own. */
+    TRUE_REASONS(23),
     /** A repeated identity check does not undo a later decision. */
     REMEMBERED_CHECKS(12);
 

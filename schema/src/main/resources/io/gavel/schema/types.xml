@@ -251,7 +251,7 @@
     </enum>
     <enum name="RejectReason" encodingType="uint16" description="In the order of the checks: the first that fails wins">
         <validValue name="NONE">0</validValue>
-        <validValue name="MALFORMED_COMMAND" description="The message is not one of the venue's commands, or has the wrong length. The node counts such messages, and answers them where it can. An order also gets this reason if its parties are not encoded as the schema describes.">1</validValue>
+        <validValue name="MALFORMED_COMMAND" description="The message is not one of the venue's commands, or has the wrong length. The node counts such messages, and answers them where it can.">1</validValue>
         <validValue name="UNSUPPORTED_VERSION" description="The message has a version of the schemas that the venue does not know.">2</validValue>
         <validValue name="UNKNOWN_PARTICIPANT" description="The session's participant, or the one that a command names, does not exist.">3</validValue>
         <validValue name="NOT_RESUMED" description="The session has sent a command before it has resumed one of the participant's connections, which every session must do first.">4</validValue>
@@ -277,7 +277,8 @@
         <validValue name="INVALID_QUANTITY" description="The order's quantity, or the quantity that its amount of money comes to, is not 1 to 1,000,000,000 lots. Or the order has both a quantity and an amount. Or the correction of a trade would raise the trade's quantity.">30</validValue>
         <validValue name="QUANTITY_NOT_ABOVE_FILLED" description="The new total quantity that a replace gives is not more than the order has already filled.">31</validValue>
         <validValue name="NOTIONAL_OVERFLOW" description="The order's price times its quantity, plus the highest fee, does not fit in 63 bits, either by itself or together with the other open orders.">32</validValue>
-        <validValue name="INSUFFICIENT_BALANCE" description="The account has less of the asset available than the command would reserve, move or give back. Or the command would take an asset out of the accounts of a trader who has a debt.">33</validValue>
+        <validValue name="TRADER_IN_DEBT" description="The command would take an asset out of the accounts of a trader who has a debt.">170</validValue>
+        <validValue name="INSUFFICIENT_BALANCE" description="The account has less of the asset available than the command would reserve, move or give back.">33</validValue>
         <validValue name="ORDERS_FULL" description="The venue has no memory left for another open order of this participant.">35</validValue>
         <validValue name="PRICE_LEVELS_FULL" description="The venue has no memory left for another price level in the order book.">36</validValue>
         <validValue name="TOO_MANY_OPEN_ORDERS" description="The participant already has as many open orders as any participant may have, and this order could rest in the book.">37</validValue>
@@ -306,9 +307,11 @@
         <validValue name="ORDER_LOTS_LIMIT" description="The order exceeds the limit MAX_ORDER_LOTS.">88</validValue>
         <validValue name="ORDER_NOTIONAL_LIMIT" description="The order exceeds the limit MAX_ORDER_NOTIONAL, or its owner has that limit only in other currencies.">89</validValue>
         <validValue name="DAY_LOTS_LIMIT" description="The order would exceed the limit MAX_DAY_LOTS.">90</validValue>
-        <validValue name="DAY_NOTIONAL_LIMIT" description="The order would exceed the limit MAX_DAY_NOTIONAL or MAX_DAY_WORTH, or its owner has MAX_DAY_NOTIONAL only in other currencies.">91</validValue>
+        <validValue name="DAY_NOTIONAL_LIMIT" description="The order would exceed the limit MAX_DAY_NOTIONAL, or its owner has that limit only in other currencies.">91</validValue>
         <validValue name="POSITION_LIMIT" description="The order would exceed the limit MAX_POSITION_LOTS.">92</validValue>
-        <validValue name="OPEN_ORDERS_LIMIT" description="The order would exceed the limit MAX_OPEN_ORDERS or MAX_OPEN_WORTH.">93</validValue>
+        <validValue name="OPEN_ORDERS_LIMIT" description="The order would exceed the limit MAX_OPEN_ORDERS.">93</validValue>
+        <validValue name="DAY_WORTH_LIMIT" description="The order would exceed the limit MAX_DAY_WORTH.">168</validValue>
+        <validValue name="OPEN_WORTH_LIMIT" description="The order would exceed the limit MAX_OPEN_WORTH.">169</validValue>
         <validValue name="INVALID_TIMEOUT" description="A duration is neither 0 nor within its range. The range is 5 seconds to 1 hour for the grace time of cancel on disconnect, and 1 second to 1 hour for a dead man's timer. A pass of staff lasts up to 1 hour, and an auction up to a day.">94</validValue>
         <validValue name="CANCEL_UNDER_WAY" description="A mass cancel of the participant is still under way, or the venue has too many mass cancels under way. With shards, it can also mean that the order was cancelled while it waited for funds.">95</validValue>
         <validValue name="INVALID_SYMBOL" description="The symbol is not 1 to 16 characters out of A-Z, 0-9, '.', '-' and '/'. Each character but the first may also be one of $+=^#*!@%~, p, r, w, or a single space before a suffix. No digit may follow a tilde.">50</validValue>
@@ -374,7 +377,7 @@
         <validValue name="NOT_RECONCILED" description="The venue was restored from a backup, and the asset's custodian or the venue's staff have not yet told it which payments they really made. Or a payment was made after a corporate action that the restore has lost.">155</validValue>
         <validValue name="DEPOSIT_BEFORE_SPLIT" description="The deposit can't be reversed, because it was credited before a split of its asset. Only a venue that has not activated the newest rules gives this reason.">156</validValue>
         <validValue name="INVALID_FEE_TIERS" description="There are more than 16 fee tiers, or more than 128 rows of rates. Or a tier's volume is not above 0, or the rows are not sorted by volume and fee class.">157</validValue>
-        <validValue name="INVALID_PARTIES" description="A FIX request has a wrong short code for one of the order's parties, or a wrong mark, such as that for a short sale. Or an operator requires something of orders other than their capacity, client, decision maker or executor.">165</validValue>
+        <validValue name="INVALID_PARTIES" description="An order's parties are not encoded as the schema describes. Or a FIX request has a wrong short code for one of the order's parties, or a wrong mark, such as that for a short sale. Or an operator requires something of orders other than their capacity, client, decision maker or executor.">165</validValue>
         <validValue name="PARTIES_REQUIRED" description="The venue requires this participant's orders to name their trading capacity, client, decision maker or executor, and the order lacks one of those.">166</validValue>
         <validValue name="INVALID_LEI" description="The legal entity identifier (LEI) is not 20 capital letters or digits, or its check digits are wrong.">167</validValue>
     </enum>

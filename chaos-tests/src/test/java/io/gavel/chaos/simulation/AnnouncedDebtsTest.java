@@ -20,9 +20,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-import static io.gavel.schema.RejectReason.INSUFFICIENT_BALANCE;
 import static io.gavel.schema.RejectReason.NONE;
 import static io.gavel.schema.RejectReason.SHARD_NOT_READY;
+import static io.gavel.schema.RejectReason.TRADER_IN_DEBT;
 import static java.math.BigDecimal.ONE;
 import static java.math.BigDecimal.TEN;
 import static java.math.BigDecimal.ZERO;
@@ -73,9 +73,9 @@ class AnnouncedDebtsTest extends TwoShards
         load.done(alone.api().transfer(2, 3, "BBB", ONE, 7));
         load.done(reverse(load.operator));
 
-        assertEquals(INSUFFICIENT_BALANCE, payOut(2));
-        assertEquals(INSUFFICIENT_BALANCE, await(alone.api().transfer(2, 3, "BBB", ONE, 8)).rejectReason());
-        assertEquals(INSUFFICIENT_BALANCE,
+        assertEquals(TRADER_IN_DEBT, payOut(2));
+        assertEquals(TRADER_IN_DEBT, await(alone.api().transfer(2, 3, "BBB", ONE, 8)).rejectReason());
+        assertEquals(TRADER_IN_DEBT,
             await(alone.api().operator().corporateActions().payDividend("BBB", dividend, 0)).rejectReason());
         assertEquals(NONE, await(alone.api().transfer(2, 3, "BBB", ONE, 7)).rejectReason());
         assertEquals(NONE, payOut(3));
@@ -102,10 +102,10 @@ class AnnouncedDebtsTest extends TwoShards
         assertEquals(SHARD_NOT_READY, await(reverse(bank)).rejectReason());
         first.restart();
         assertFalse(first.venue().accounts().hasDebt(1));
-        assertEquals(INSUFFICIENT_BALANCE, payOutOnFirst());
+        assertEquals(TRADER_IN_DEBT, payOutOnFirst());
 
         load.done(reverse(load.operator));
-        assertEquals(INSUFFICIENT_BALANCE, payOut(2));
+        assertEquals(TRADER_IN_DEBT, payOut(2));
     }
 
     @Test
@@ -116,7 +116,7 @@ class AnnouncedDebtsTest extends TwoShards
         bank.die();
         first.restart();
         scene.pass(12 * VirtualTime.SECOND);
-        assertEquals(INSUFFICIENT_BALANCE, payOut(2));
+        assertEquals(TRADER_IN_DEBT, payOut(2));
         final FundingFigures figures = new FundingFigures();
         final ObjectNode status = JsonNodeFactory.instance.objectNode();
         figures.look(first.venue());
@@ -137,11 +137,11 @@ class AnnouncedDebtsTest extends TwoShards
         second.goDown(20 * VirtualTime.SECOND);
         assertEquals(SHARD_NOT_READY, await(reverse(bank)).rejectReason());
         await(bank.api().funding().reportDeposit("other", 1, "AAA", ONE, PaymentStatus.REVERSED));
-        assertEquals(INSUFFICIENT_BALANCE, payOutOnFirst());
+        assertEquals(TRADER_IN_DEBT, payOutOnFirst());
 
         load.done(load.admin().deposit(1, "AAA", TEN.add(ONE)));
         load.done(reverse(bank));
-        assertEquals(INSUFFICIENT_BALANCE, payOutOnFirst());
+        assertEquals(TRADER_IN_DEBT, payOutOnFirst());
         load.done(bank.api().funding().reportDeposit("other", 1, "AAA", ONE, PaymentStatus.REVERSED));
         assertEquals(NONE, payOutOnFirst());
     }
@@ -153,8 +153,8 @@ class AnnouncedDebtsTest extends TwoShards
         assertEquals(SHARD_NOT_READY, await(reverse(bank)).rejectReason());
         await(shards().reconcile());
 
-        assertEquals(INSUFFICIENT_BALANCE, payOutOnFirst());
-        assertEquals(INSUFFICIENT_BALANCE, payOut(2));
+        assertEquals(TRADER_IN_DEBT, payOutOnFirst());
+        assertEquals(TRADER_IN_DEBT, payOut(2));
     }
 
     @Test
@@ -171,7 +171,7 @@ class AnnouncedDebtsTest extends TwoShards
         faults.killCourier(0);
         assertEquals(SHARD_NOT_READY,
             await(bank.api().funding().restate(paid, PaymentStatus.COMPLETED, "paid")).rejectReason());
-        assertEquals(INSUFFICIENT_BALANCE, payOutOnFirst());
+        assertEquals(TRADER_IN_DEBT, payOutOnFirst());
 
         load.done(load.admin().deposit(1, "AAA", ONE));
         load.done(bank.api().funding().restate(paid, PaymentStatus.COMPLETED, "paid"));

@@ -53,8 +53,8 @@ final class ComparedWorth
         }
         return switch (order.rejectReason())
         {
-            case DAY_NOTIONAL_LIMIT -> isBlocked(order) || mayLackRoom(order, WorthType.MAX_DAY_WORTH);
-            case OPEN_ORDERS_LIMIT -> isBlocked(order) || mayLackRoom(order, WorthType.MAX_OPEN_WORTH);
+            case DAY_WORTH_LIMIT -> isBlocked(order) || mayLackRoom(order, WorthType.MAX_DAY_WORTH);
+            case OPEN_WORTH_LIMIT -> isBlocked(order) || mayLackRoom(order, WorthType.MAX_OPEN_WORTH);
             // A blocked owner gets this until his shard has heard from one that was away.
             case SHARD_NOT_READY -> isBlocked(order) && home(order).shards().isAnySilent(home(order).timeNs());
             default -> false;

@@ -20,8 +20,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import static io.gavel.schema.RejectReason.INSUFFICIENT_BALANCE;
 import static io.gavel.schema.RejectReason.NONE;
+import static io.gavel.schema.RejectReason.TRADER_IN_DEBT;
 import static java.math.BigDecimal.ONE;
 import static java.math.BigDecimal.TEN;
 import static java.math.BigDecimal.ZERO;
@@ -48,8 +48,8 @@ class ShardDebtsTest extends TwoShards
         faults.killCourier(0);
         reverseSpentDeposit(1);
 
-        assertEquals(INSUFFICIENT_BALANCE, withdraw(2, "BBB"));
-        assertEquals(INSUFFICIENT_BALANCE, await(load.operator.api().transfer(2, 3, "BBB", ONE, 0)).rejectReason());
+        assertEquals(TRADER_IN_DEBT, withdraw(2, "BBB"));
+        assertEquals(TRADER_IN_DEBT, await(load.operator.api().transfer(2, 3, "BBB", ONE, 0)).rejectReason());
         assertEquals(NONE, withdraw(3, "BBB"));
         assertEquals(List.of(new ShardDesk.Debt(0, 1, ShardLoad.USD, 1_000)), await(shards().allDebts(0)));
         load.done(load.admin().ledger().writeOffDebt(1, "USD"));
@@ -83,7 +83,7 @@ class ShardDebtsTest extends TwoShards
 
         await(shards().reconcile());
         first.restart();
-        assertEquals(List.of(INSUFFICIENT_BALANCE, NONE), List.of(withdraw(2, "AAA"), withdraw(3, "AAA")));
+        assertEquals(List.of(TRADER_IN_DEBT, NONE), List.of(withdraw(2, "AAA"), withdraw(3, "AAA")));
     }
 
     @Test

@@ -59,7 +59,7 @@ record Refusal(int status, int code, String message, Object data)
             case "FUNDING_NOT_OFFERED", "UNSUPPORTED_VERSION" -> -4019;
             case "BELOW_MINIMUM" -> -4022;
             case "WITHDRAWAL_DAY_LIMIT" -> -4023;
-            case "INSUFFICIENT_BALANCE" -> -4026;
+            case "INSUFFICIENT_BALANCE", "TRADER_IN_DEBT" -> -4026;
             case "UNKNOWN_DESTINATION" -> -4035;
             case "DESTINATION_TOO_NEW" -> -4036;
             case "REQUEST_KEY_REUSED" -> -4001;
@@ -88,7 +88,7 @@ record Refusal(int status, int code, String message, Object data)
             case "UNKNOWN_ORDER" -> new Refusal(400, -2011, "Unknown order sent.");
             case "DUPLICATE_CL_ORD_ID" ->
                 new Refusal(400, -2010, "Duplicate order sent.", Errors.mayRepeatOrder(error) ? detail : null);
-            case "INSUFFICIENT_BALANCE" ->
+            case "INSUFFICIENT_BALANCE", "TRADER_IN_DEBT" ->
                 new Refusal(400, -2010, "Account has insufficient balance for requested action.");
             case "POST_ONLY_WOULD_TRADE" -> new Refusal(400, -2010, "Order would immediately match and take.");
             case "MARKET_CLOSED", "INSTRUMENT_HALTED", "MARKET_KILLED", "INSTRUMENT_DELISTED" ->

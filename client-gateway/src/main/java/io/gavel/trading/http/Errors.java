@@ -228,6 +228,8 @@ public final class Errors
                 new ApiException(403, reason.name(), "the key may not withdraw: use one that has that right");
             case UNKNOWN_PAYMENT -> new ApiException(404, reason.name(),
                 "you have no such deposit or withdrawal, or it has ended and the venue has forgotten it");
+            case NULL_VAL -> new ApiException(422, "REJECTED",
+                "the venue refuses it, for a reason that is newer than this gateway");
             default -> new ApiException(422, reason.name(), message + advice(reason));
         };
     }
@@ -250,6 +252,7 @@ public final class Errors
         {
             case PARTIES_REQUIRED -> ". Only POST /v1/order, FIX and the SDK can carry them";
             case INVALID_SIDE -> ". Only a sell can be marked as a short sale";
+            case TRADER_IN_DEBT -> ". One of your accounts has a debt: see GET /v1/accounts";
             case FUNDING_NOT_OFFERED -> ". The asset has no custodian";
             case UNKNOWN_DESTINATION -> ". This address and tag are not registered for the asset, or were removed";
             case DESTINATION_TOO_NEW -> ". The waiting time since its registration is not over";
@@ -270,9 +273,10 @@ public final class Errors
     {
         return switch (reason)
         {
-            case DAY_NOTIONAL_LIMIT ->
+            case DAY_NOTIONAL_LIMIT, DAY_WORTH_LIMIT ->
                 ". Today's trades and open orders would be worth too much, in this instrument or in all together";
-            case OPEN_ORDERS_LIMIT -> ". Your open orders would be too many, or worth too much: cancel some";
+            case OPEN_ORDERS_LIMIT, OPEN_WORTH_LIMIT ->
+                ". Your open orders would be too many, or worth too much: cancel some";
             case THROTTLED -> ". Too many of your requests were refused: stop the program that repeats them. An " +
                 "earlier try of this one may have been executed, so keep its id or key";
             default -> "";

@@ -4,7 +4,6 @@ import io.gavel.client.Payment;
 import io.gavel.client.Withdrawal;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.RejectReason;
-import io.gavel.trading.http.Errors;
 import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.service.Funding;
 import io.gavel.trading.service.TradingService;
@@ -72,9 +71,7 @@ record FundingRoutes(TradingService service)
         final Withdrawal wanted = new Withdrawal(required("clientId", asked.clientId),
             asked.accountId == null ? 0 : asked.accountId, required("asset", asked.asset),
             required("amount", asked.amount), required("address", asked.address), asked.tag);
-        return Errors.advising(service.funding().withdraw(call.key(), wanted), RejectReason.INSUFFICIENT_BALANCE,
-            "the amount and the fee are not available, or one of your accounts has a debt: see GET /v1/accounts")
-            .thenApply(FundingDocuments::payment);
+        return service.funding().withdraw(call.key(), wanted).thenApply(FundingDocuments::payment);
     }
 
     private Map<String, Object> withdrawal(final Payment payment)

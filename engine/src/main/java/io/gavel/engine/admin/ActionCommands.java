@@ -269,7 +269,7 @@ final class ActionCommands
         }
         if (context.isHeldBackByDebt((int)payerId))
         {
-            return context.heldBack(RejectReason.INSUFFICIENT_BALANCE);
+            return context.heldBack();
         }
         return 0 == terms.cash().signum() ? NO_REFERENCE_PRICE : checkPayersCashAndRows(terms);
     }

@@ -69,8 +69,7 @@ final class LedgerCommands
         final int row = NONE == account ? ledger.find((int)accountId, assetId) : Ledger.NIL;
         final RejectReason reason =
             NONE != account ? account :
-            delta < 0 && context.isHeldBackByDebt((int)accountId) ?
-                context.heldBack(RejectReason.INSUFFICIENT_BALANCE) :
+            delta < 0 && context.isHeldBackByDebt((int)accountId) ? context.heldBack() :
             delta < -ledger.available(row) ? context.lacks((int)accountId, assetId, -delta - ledger.available(row)) :
             0 == delta || requestKey < 0 ? INVALID_AMOUNT :
             delta > 0 && !venue.accounts().canDeposit(assetId, delta) ? BALANCE_OVERFLOW :
@@ -102,8 +101,7 @@ final class LedgerCommands
         final RejectReason reason =
             NONE != account ? account :
             amount <= 0 || from == to || requestKey < 0 ? INVALID_AMOUNT :
-            context.isHeldBackByDebt((int)from) && !haveOneOwner(from, to) ?
-                context.heldBack(RejectReason.INSUFFICIENT_BALANCE) :
+            context.isHeldBackByDebt((int)from) && !haveOneOwner(from, to) ? context.heldBack() :
             amount > ledger.available(row) ? context.lacks((int)from, assetId, amount - ledger.available(row)) :
             !hasRoomFor((int)to, assetId) ? TOO_MANY : NONE;
         final long balance = Ledger.NIL == row ? 0 : ledger.balance(row) - amount;

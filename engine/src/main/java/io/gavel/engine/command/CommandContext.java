@@ -151,10 +151,15 @@ public final class CommandContext
             (venue.accounts().debtors().hasOwnerOf(accountId) || venue.shards().awaitsDebts());
     }
 
-    /** The reason for a command that {@link #isHeldBackByDebt}: the usual one, unless the debts are not known yet. */
-    public RejectReason heldBack(final RejectReason usual)
+    /** The reason for a command that {@link #isHeldBackByDebt}. */
+    public RejectReason heldBack()
     {
-        return venue.shards().awaitsDebts() ? RejectReason.SHARD_NOT_READY : usual;
+        if (venue.shards().awaitsDebts())
+        {
+            return RejectReason.SHARD_NOT_READY;
+        }
+        return venue.behaviour().has(Feature.TRUE_REASONS) ?
+            RejectReason.TRADER_IN_DEBT : RejectReason.INSUFFICIENT_BALANCE;
     }
 
     /** Whether a credit would only pay an account's debt. A closed account takes that much. */
@@ -212,8 +217,8 @@ public final class CommandContext
     }
 
     /**
-     * Emits AdminReport for a command that waits for a second person. That has no reason of its own, as released event
-     * readers fail on a reason that they don't know.
+     * Emits AdminReport for a command that waits for a second person. The SDK of 0.5.0 gives the proposal's id only
+     * with NOT_PERMITTED. With another reason, its programs would take a command that may still be executed as refused.
      */
     public void answerWithProposal(final long proposalId)
     {

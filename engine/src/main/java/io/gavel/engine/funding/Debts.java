@@ -157,7 +157,7 @@ public final class Debts
         final RejectReason reason =
             !accounts.exists(payerId) ? RejectReason.UNKNOWN_ACCOUNT :
             0 == owedMinor ? RejectReason.ALREADY_SO :
-            context.isHeldBackByDebt((int)payerId) ? context.heldBack(RejectReason.INSUFFICIENT_BALANCE) :
+            context.isHeldBackByDebt((int)payerId) ? context.heldBack() :
             owedMinor > availableMinor((int)payerId, assetId) ?
                 context.lacks((int)payerId, assetId, owedMinor - availableMinor((int)payerId, assetId)) : NONE;
         if (context.answer(0, reason))

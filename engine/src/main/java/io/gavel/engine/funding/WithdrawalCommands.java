@@ -181,7 +181,7 @@ public final class WithdrawalCommands
             today.requests() >= REQUESTS_PER_DAY_MAX ||
                 FundingTerms.exceeds(terms.dayLimitMinor(), today.outMinor(), wanted.amountMinor()) ?
                 RejectReason.WITHDRAWAL_DAY_LIMIT :
-            context.isHeldBackByDebt(wanted.accountId()) ? context.heldBack(RejectReason.INSUFFICIENT_BALANCE) :
+            context.isHeldBackByDebt(wanted.accountId()) ? context.heldBack() :
             wanted.withFeeMinor() > freeMinor ?
                 context.lacks(wanted.accountId(), wanted.assetId(), wanted.withFeeMinor() - freeMinor) :
             bookings.hasRoomForWithdrawal(wanted, () -> recentCount(wanted.participantId())) ?
@@ -381,10 +381,10 @@ public final class WithdrawalCommands
     private RejectReason checkTake(final Payment withdrawal)
     {
         final Payment.Instruction instruction = withdrawal.instruction();
-        // Released custodians know this reason as "don't pay, and try again later".
-        final RejectReason debt =
-            context.isHeldBackByDebt(instruction.accountId()) ?
-                context.heldBack(RejectReason.ACCOUNT_NOT_VERIFIED) : NONE;
+        // Custodians' programs act on this reason: they don't pay, and try again later.
+        final RejectReason heldBack =
+            venue.shards().awaitsDebts() ? RejectReason.SHARD_NOT_READY : RejectReason.ACCOUNT_NOT_VERIFIED;
+        final RejectReason debt = context.isHeldBackByDebt(instruction.accountId()) ? heldBack : NONE;
         if (TAKEN == withdrawal.status() && withdrawal.custodianId() == context.participantId())
         {
             if (checks.isUnreconciled(instruction.assetId()))

@@ -192,11 +192,12 @@ final class FormChecks
             NONE : RejectReason.INVALID_STOP_PRICE;
     }
 
-    private static RejectReason checkParties(final Parties parties, final Side side)
+    private RejectReason checkParties(final Parties parties, final Side side)
     {
         if (!parties.areValid(Side.SELL))
         {
-            return RejectReason.MALFORMED_COMMAND;
+            return venue.behaviour().has(Feature.TRUE_REASONS) ?
+                RejectReason.INVALID_PARTIES : RejectReason.MALFORMED_COMMAND;
         }
         return parties.areValid(side) ? NONE : RejectReason.INVALID_SIDE;
     }

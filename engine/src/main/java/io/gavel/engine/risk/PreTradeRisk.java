@@ -215,7 +215,6 @@ public final class PreTradeRisk
         return hasWorth ? checkWorth(isOfAccount, rows, notionalMinor, isNew) : RejectReason.NONE;
     }
 
-    // These limits have no reasons of their own, as released event readers fail on a reason that they don't know.
     private RejectReason checkWorth(
         final boolean isOfAccount, final OrderRows rows, final long addedMinor, final boolean isNew)
     {
@@ -227,10 +226,19 @@ public final class PreTradeRisk
         isWithinDayNotional &= !isBeyondDay;
         if (isBeyondDay && (addedMinor > 0 || isNew))
         {
-            return RejectReason.DAY_NOTIONAL_LIMIT;
+            return hasTrueReasons() ? RejectReason.DAY_WORTH_LIMIT : RejectReason.DAY_NOTIONAL_LIMIT;
         }
         final long openLeftMinor = Math.max(0, limits.leftMinor(ownerId, assetId, WorthType.MAX_OPEN_WORTH));
-        return addedMinor > openLeftMinor ? RejectReason.OPEN_ORDERS_LIMIT : RejectReason.NONE;
+        if (addedMinor > openLeftMinor)
+        {
+            return hasTrueReasons() ? RejectReason.OPEN_WORTH_LIMIT : RejectReason.OPEN_ORDERS_LIMIT;
+        }
+        return RejectReason.NONE;
+    }
+
+    private boolean hasTrueReasons()
+    {
+        return venue.behaviour().has(Feature.TRUE_REASONS);
     }
 
     // No limit is -1, which is the highest when it is read as unsigned. No value is below 0.

@@ -52,8 +52,10 @@ final class SharedLimits
     {
         return switch (reason)
         {
-            case OPEN_ORDERS_LIMIT -> venue.behaviour().has(Feature.STRICT_SHARES) && awaitsNewsOfExcess(rows);
-            case DAY_NOTIONAL_LIMIT -> venue.behaviour().has(Feature.WORTH_LIMITS) && awaitsNewsOfExcess(rows);
+            case OPEN_ORDERS_LIMIT, OPEN_WORTH_LIMIT ->
+                venue.behaviour().has(Feature.STRICT_SHARES) && awaitsNewsOfExcess(rows);
+            case DAY_NOTIONAL_LIMIT, DAY_WORTH_LIMIT ->
+                venue.behaviour().has(Feature.WORTH_LIMITS) && awaitsNewsOfExcess(rows);
             case POSITION_LIMIT -> limitsSharedPosition(rows) && isPositionInDoubt(rows);
             default -> false;
         };

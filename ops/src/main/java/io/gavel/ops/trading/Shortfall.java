@@ -117,8 +117,7 @@ public record Shortfall(long accountId, String asset, BigDecimal amount, String 
         final String usual = "ask for less, " + (has.held().signum() == 0 ? "" : "cancel what holds the rest, ") +
             "or have more deposited (./gavel account deposit " + accountId + " AMOUNT " + asset + ")";
         final boolean seemsEnough = amount != null && has.available().compareTo(amount) >= 0;
-        return seemsEnough ? "either a debt of its trader holds it back (see ./gavel account debts), or it does not " +
-            "cover a fee. For a fee, " + usual : usual;
+        return seemsEnough ? "that does not cover a fee, so " + usual : usual;
     }
 
     private String shown(final BigDecimal figure, final Account.Balance has)

@@ -104,7 +104,7 @@ public record DebtChanges(long accountId, String symbol)
         for (final long id : payingAccounts(client))
         {
             hasPaid |= onEachShard(actor, ledger -> ledger.settleDebt(id, symbol),
-                RejectReason.ALREADY_SO, RejectReason.INSUFFICIENT_BALANCE);
+                RejectReason.ALREADY_SO, RejectReason.INSUFFICIENT_BALANCE, RejectReason.TRADER_IN_DEBT);
         }
         return hasPaid;
     }
