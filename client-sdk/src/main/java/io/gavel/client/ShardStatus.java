@@ -19,16 +19,6 @@ public record ShardStatus(int shardId, long venueId, int epoch, long eventSeq, l
     Move move, int strayAssets, List<Long> sentSeqs, List<Long> receivedSeqs, long volumeRollNs, List<Long> rollsNs,
     List<Long> debtVersions)
 {
-    /** Of a venue whose shards don't know each other's debts. */
-    @SuppressWarnings("checkstyle:ParameterNumber")
-    public ShardStatus(final int shardId, final long venueId, final int epoch, final long eventSeq,
-        final long copyCursor, final boolean isRestored, final Move move, final int strayAssets,
-        final List<Long> sentSeqs, final List<Long> receivedSeqs, final long volumeRollNs, final List<Long> rollsNs)
-    {
-        this(shardId, venueId, epoch, eventSeq, copyCursor, isRestored, move, strayAssets, sentSeqs, receivedSeqs,
-            volumeRollNs, rollsNs, List.of());
-    }
-
     /** Whether another shard has newer volumes for the fee tiers than this one has got from it. */
     public boolean lacksVolumesOf(final ShardStatus source)
     {

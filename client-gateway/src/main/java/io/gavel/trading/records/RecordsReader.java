@@ -243,12 +243,6 @@ public final class RecordsReader
         return attributedCancels(participantId, answerSeq, false).stream().map(Attributed::order).toList();
     }
 
-    /** The same by the earliest of several shards' answers. Other events may lie between their cancels. */
-    public List<OrderRecord> massCancelledOnShards(final int participantId, final long answerSeq)
-    {
-        return attributedCancels(participantId, answerSeq, true).stream().map(Attributed::order).toList();
-    }
-
     public List<Attributed> attributedCancels(final int participantId, final long answerSeq, final boolean isOnShards)
     {
         final Predicate<Attributed> isCancel = each -> CancelReason.MASS_CANCEL == each.order().last().cancelReason();

@@ -20,7 +20,6 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 import static io.gavel.client.transport.Message.message;
 
@@ -96,24 +95,11 @@ public final class FundingQueries
             (rows) -> rows.get(0));
     }
 
-    /** One page of payments. */
-    public static Query<?, ?, PaymentPage> payments(
-        final PaymentView view, final int participantId, final PaymentKind kind, final int assetId, final long cursor)
-    {
-        return page(view, participantId, kind, assetId, cursor, PaymentListing::page);
-    }
-
-    /** The same with what the list lacks. */
+    /** One page of payments, with what the list lacks. */
     public static Query<?, ?, PaymentListing> listing(
         final PaymentView view, final int participantId, final PaymentKind kind, final int assetId, final long cursor)
     {
-        return page(view, participantId, kind, assetId, cursor, Function.identity());
-    }
-
-    private static <T> Query<?, ?, T> page(final PaymentView view, final int participantId, final PaymentKind kind,
-        final int assetId, final long cursor, final Function<PaymentListing, T> answer)
-    {
-        return new Query<PaymentReplyDecoder, PaymentListing, T>(
+        return new Query<PaymentReplyDecoder, PaymentListing, PaymentListing>(
             "the query for the payments", 0,
             (id, after) -> message(new PaymentQueryEncoder()).correlationId(id).view(view).cursor(cursor)
                 .participantId(participantId).assetId(assetId).kind(kind),
@@ -125,7 +111,7 @@ public final class FundingQueries
                     Math.max(0, reply.forgottenChangeId()), Math.max(0, reply.forgottenNs())));
                 return 0;
             },
-            (pages) -> answer.apply(pages.get(0)));
+            (pages) -> pages.get(0));
     }
 
     private static List<Payment> read(final PaymentReplyDecoder reply, final InstrumentCache instruments)

@@ -253,13 +253,11 @@ public abstract class Projection<R> implements AutoCloseable
         return sleeper;
     }
 
-    /** Wakes a thread that reads all news. Where that has to wait for commits, they come early while that is cheap. */
-    public void tailedBy(final Sleeper reader)
-    {
-        tailedBy(reader, () -> true);
-    }
-
-    /** The same, where the writing thread asks before each wake-up between commits. */
+    /**
+     * Wakes a thread that reads all news. Where that has to wait for commits, they come early while that is cheap.
+     *
+     * @param hasNews is asked by the writing thread before each wake-up between commits.
+     */
     public void tailedBy(final Sleeper reader, final BooleanSupplier hasNews)
     {
         tail = reader;
