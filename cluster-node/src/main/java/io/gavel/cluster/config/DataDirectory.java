@@ -10,6 +10,7 @@ import io.gavel.engine.id.Lineage;
 import io.gavel.format.Directories;
 import io.gavel.format.UncheckedIo;
 import io.gavel.format.VersionFile;
+import io.gavel.settings.Settings;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,6 +57,10 @@ public final class DataDirectory implements AutoCloseable
         if (dir.exists() && !dir.isDirectory())
         {
             throw new ConfigurationException(key + " is not a directory: give one, or a path that does not exist yet");
+        }
+        if (Settings.endsInComment(dir.toPath()))
+        {
+            throw new ConfigurationException(key + " ends in a comment: put that on a line of its own");
         }
         try
         {

@@ -163,6 +163,14 @@ class NodeContextTest
     }
 
     @Test
+    void shouldMakeNoDataDirectoryWithACommentInItsName(@TempDir final Path disk) throws IOException
+    {
+        final Path file = file("gavel.data.dir=" + disk + "/data  # on /dev/sdb\n");
+        final String message = assertThrows(ConfigurationException.class, () -> load(file).conclude()).getMessage();
+        assertTrue(message.endsWith("ends in a comment: put that on a line of its own"), message);
+    }
+
+    @Test
     void shouldRefuseADataDirectoryThatCannotBeWritten() throws IOException
     {
         // A place where not even the superuser can make a directory.

@@ -45,6 +45,7 @@ class NotifierSettingsTest
         "name=x | database=''",
         "database=postgres://host/db | expected jdbc:postgresql",
         "database=jdbc:postgresql://host/db?password=x | PGPASSFILE",
+        "database=n.db  # checked | put the comment on a line of its own",
         "database=n.db;mail.hots=x | key 'mail.hots' is not known",
         "database=n.db;mail.from=a@example.com | mail.host=''",
         "database=n.db;webhooks.allowed=inside | expected networks",

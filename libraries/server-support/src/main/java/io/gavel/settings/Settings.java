@@ -6,6 +6,7 @@ import io.gavel.text.TrustFile;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -118,12 +119,27 @@ public final class Settings
     {
         try
         {
-            return Path.of(text(key, missing));
+            final Path path = Path.of(text(key, missing));
+            check(!endsInComment(path), key, "a path alone: put the comment on a line of its own");
+            return path;
         }
         catch (final InvalidPathException e)
         {
             throw wrong(key, "a path (" + e.getReason() + ")");
         }
+    }
+
+    /** Whether a path that is not there yet has taken in a comment, as properties know none behind a value. */
+    public static boolean endsInComment(final Path path)
+    {
+        for (Path part = path; null != part && Files.notExists(part); part = part.getParent())
+        {
+            if (part.getFileName().toString().matches(".*\\h#.*"))
+            {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The password in the file that a key names. */

@@ -5,6 +5,7 @@ import io.gavel.format.UncheckedIo;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.settings.Settings;
+import io.gavel.text.TextException;
 import io.gavel.text.TextFile;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
@@ -44,7 +45,8 @@ record CalendarFile(String name, JsonNode root)
     static TradingHours read(final Path file) throws IOException
     {
         final String content = UncheckedIo.call(() -> TextFile.read(file),
-            e -> wrong("cannot read the calendar " + file + ": " + Errors.describe(e), e));
+            e -> wrong("cannot read the calendar " + (e instanceof TextException ? "" : file + ": ") +
+            Errors.describe(e), e));
         try
         {
             return new CalendarFile(file.toString(), JSON.readTree(content)).hours();

@@ -27,7 +27,7 @@ public abstract class Entry
     public List<String> texts(final String key)
     {
         final String text = text(key);
-        return text == null ? null : List.of(text.split("[\\s,;]+"));
+        return text == null ? null : List.of(text.split("[\\s\\h,;]+"));
     }
 
     /** A number, without any check of its size. */
