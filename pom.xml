@@ -15,6 +15,7 @@
     </license>
   </licenses>
 
+  <!-- The core. The other modules are in the profile optional-parts. -->
   <modules>
     <module>schema</module>
     <module>libraries/test-support</module>
@@ -27,17 +28,11 @@
     <module>libraries/notifier</module>
     <module>market-data-gateway</module>
     <module>client-gateway</module>
-    <module>reporter</module>
-    <module>extras/sandbox</module>
-    <module>extras/broker</module>
     <module>ops/admin</module>
-    <module>ops/console</module>
     <module>ops/supervisor</module>
-    <module>ops/replay</module>
     <module>ops/migration</module>
     <module>ops</module>
     <module>chaos-tests</module>
-    <module>benchmarks</module>
   </modules>
 
   <properties>
@@ -96,6 +91,8 @@
     <jvm.compiler></jvm.compiler>
     <!-- The JUnit tags that Maven alone leaves out. ./gavel test sets this for each tier: see build-tools/test. -->
     <tests.excluded>long</tests.excluded>
+    <!-- The tests of a core module that need an optional module. -->
+    <tests.optional>${project.basedir}/src/optional-test/java</tests.optional>
     <!-- A test without a timeout of its own fails after this time, and the stacks of all threads are printed. A JVM that
          goes on all the same is killed once its module has had the second time. -->
     <tests.method.seconds>600</tests.method.seconds>
@@ -250,7 +247,17 @@
       </dependency>
       <dependency>
         <groupId>io.gavel</groupId>
+        <artifactId>reports</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gavel</groupId>
         <artifactId>replay</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gavel</groupId>
+        <artifactId>demo</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -753,6 +760,7 @@
               </sourceDirectories>
               <testSourceDirectories>
                 <testSourceDirectory>${project.build.testSourceDirectory}</testSourceDirectory>
+                <testSourceDirectory>${tests.optional}</testSourceDirectory>
               </testSourceDirectories>
               <consoleOutput>true</consoleOutput>
               <violationSeverity>warning</violationSeverity>
@@ -765,6 +773,37 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- mvn -Dcore test builds and tests the core alone. The slow tests run whole venues, with reporter and console. -->
+      <id>core</id>
+      <activation>
+        <property>
+          <name>core</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.excluded>slow|long|optional</tests.excluded>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The poms of ops and chaos-tests have a profile of this name too. -->
+      <id>optional-parts</id>
+      <activation>
+        <property>
+          <name>!core</name>
+        </property>
+      </activation>
+      <modules>
+        <module>reporter</module>
+        <module>extras/sandbox</module>
+        <module>extras/broker</module>
+        <module>ops/reports</module>
+        <module>ops/console</module>
+        <module>ops/replay</module>
+        <module>ops/demo</module>
+        <module>benchmarks</module>
+      </modules>
+    </profile>
     <profile>
       <id>shaded</id>
       <modules>

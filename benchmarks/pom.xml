@@ -28,6 +28,22 @@
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
+      <artifactId>reporter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>sandbox</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>broker</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>replay</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
       <artifactId>ops</artifactId>
     </dependency>
     <dependency>
@@ -39,6 +55,17 @@
       <groupId>io.gavel</groupId>
       <artifactId>chaos-tests</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <!-- The node that only echoes, and the books that ITCH's peer fills. -->
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>cluster-node</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>itch</artifactId>
+      <type>test-jar</type>
     </dependency>
     <!-- Its COPY loads the alerts. -->
     <dependency>

@@ -41,7 +41,7 @@
       <artifactId>engine</artifactId>
       <type>test-jar</type>
     </dependency>
-    <!-- The memory of a journal that dies at any store, by which the simulation kills its brokers. -->
+    <!-- The clients that the simulation drives, and the memory of a journal that dies at any store. -->
     <dependency>
       <groupId>io.gavel</groupId>
       <artifactId>client-sdk</artifactId>
@@ -124,6 +124,35 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The optional modules come with ops. -->
+      <id>optional-parts</id>
+      <activation>
+        <property>
+          <name>!core</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>add-test-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>${tests.optional}</source>
+                  </sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- This module and its libraries are all the jars of a distribution. -->
       <id>components</id>

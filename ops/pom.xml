@@ -27,15 +27,7 @@
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
-      <artifactId>console</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.gavel</groupId>
       <artifactId>supervisor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.gavel</groupId>
-      <artifactId>replay</artifactId>
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
@@ -62,6 +54,11 @@
     <dependency>
       <groupId>io.gavel</groupId>
       <artifactId>test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>test-support</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
@@ -74,12 +71,6 @@
     <dependency>
       <groupId>io.gavel</groupId>
       <artifactId>market-data-gateway</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.gavel</groupId>
-      <artifactId>sandbox</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
@@ -160,6 +151,69 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The optional modules plug in. Their scope keeps this module's main code from using their classes. -->
+      <id>optional-parts</id>
+      <activation>
+        <property>
+          <name>!core</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.gavel</groupId>
+          <artifactId>reports</artifactId>
+          <scope>runtime</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.gavel</groupId>
+          <artifactId>console</artifactId>
+          <scope>runtime</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.gavel</groupId>
+          <artifactId>replay</artifactId>
+          <scope>runtime</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.gavel</groupId>
+          <artifactId>demo</artifactId>
+          <scope>runtime</scope>
+        </dependency>
+        <!-- The command match needs it, and the scope above would keep it out of target/lib. -->
+        <dependency>
+          <groupId>io.gavel</groupId>
+          <artifactId>test-support</artifactId>
+          <scope>runtime</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.gavel</groupId>
+          <artifactId>sandbox</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>add-test-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>${tests.optional}</source>
+                  </sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>lane-1</id>
       <activation>

@@ -34,10 +34,6 @@
       <artifactId>client-gateway</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.gavel</groupId>
-      <artifactId>reporter</artifactId>
-    </dependency>
-    <dependency>
       <groupId>de.siegmar</groupId>
       <artifactId>fastcsv</artifactId>
     </dependency>

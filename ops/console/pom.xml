@@ -29,7 +29,7 @@
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
-      <artifactId>admin</artifactId>
+      <artifactId>reports</artifactId>
     </dependency>
     <dependency>
       <groupId>com.nimbusds</groupId>

@@ -21,6 +21,16 @@
       <groupId>io.gavel</groupId>
       <artifactId>supervisor</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>sandbox</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter-api</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- The random runs of match hold the engine against the naive one. -->
     <dependency>
       <groupId>io.gavel</groupId>

@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>supervisor</artifactId>
-  <description>Makes a venue's folder, and runs its processes: init, up and the demo.</description>
+  <description>Makes a venue's folder, and runs its processes: init and up.</description>
 
   <properties>
     <skipTests>${tests.skip.lane3}</skipTests>
@@ -23,21 +23,7 @@
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
-      <artifactId>console</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.gavel</groupId>
-      <artifactId>broker</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.gavel</groupId>
-      <artifactId>sandbox</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>org.junit.jupiter</groupId>
-          <artifactId>junit-jupiter-api</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>admin</artifactId>
     </dependency>
     <dependency>
       <groupId>org.ow2.asm</groupId>

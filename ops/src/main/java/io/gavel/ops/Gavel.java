@@ -1,6 +1,5 @@
 package io.gavel.ops;
 
-import io.gavel.broker.web.BrokerCommand;
 import io.gavel.client.GavelClient;
 import io.gavel.monitoring.LogFormat;
 import io.gavel.names.JvmNames;
@@ -17,21 +16,19 @@ import io.gavel.ops.backup.RestoreCommand;
 import io.gavel.ops.carry.UpgradeCommand;
 import io.gavel.ops.cli.AccountArgument;
 import io.gavel.ops.cli.Caller;
+import io.gavel.ops.cli.CommandProvider;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.clientgateway.ClientGatewayCommand;
 import io.gavel.ops.clientgateway.KeyCommand;
-import io.gavel.ops.console.ConsoleCommand;
-import io.gavel.ops.demo.DemoCommand;
 import io.gavel.ops.doctor.DoctorCommand;
 import io.gavel.ops.dropcopy.DropCopyCommand;
 import io.gavel.ops.explain.ExplainCommand;
 import io.gavel.ops.fix.FixCommand;
 import io.gavel.ops.funding.FundingCommand;
 import io.gavel.ops.itch.ItchCommand;
-import io.gavel.ops.kafka.KafkaExportCommand;
 import io.gavel.ops.launcher.CompletionCommand;
 import io.gavel.ops.launcher.ContextCommand;
 import io.gavel.ops.launcher.CredentialCommand;
@@ -41,7 +38,6 @@ import io.gavel.ops.launcher.HelpWord;
 import io.gavel.ops.launcher.ModuleCommand;
 import io.gavel.ops.launcher.Tasks;
 import io.gavel.ops.launcher.TestCommand;
-import io.gavel.ops.maker.VenueMakerCommand;
 import io.gavel.ops.market.BustCommand;
 import io.gavel.ops.market.CalendarCommand;
 import io.gavel.ops.market.CloseDayCommand;
@@ -52,16 +48,11 @@ import io.gavel.ops.market.FeesCommand;
 import io.gavel.ops.market.HaltCommand;
 import io.gavel.ops.market.PhaseCommand;
 import io.gavel.ops.market.ResumeCommand;
-import io.gavel.ops.match.MatchCommand;
 import io.gavel.ops.members.MembersCommand;
 import io.gavel.ops.members.PromoteCommand;
-import io.gavel.ops.replay.ReplayItchCommand;
-import io.gavel.ops.report.ReportCommand;
-import io.gavel.ops.report.ReporterCommand;
 import io.gavel.ops.risk.KillCommand;
 import io.gavel.ops.risk.LimitCommand;
 import io.gavel.ops.risk.ReleaseCommand;
-import io.gavel.ops.sandbox.SandboxCommand;
 import io.gavel.ops.servers.AlertsCommand;
 import io.gavel.ops.servers.GatewayCommand;
 import io.gavel.ops.servers.NodeCommand;
@@ -118,11 +109,15 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The command line of the exchange. Every command prints for a person, or with {@code --json} one JSON document, on
  * standard output; progress, logs and errors go to standard error. The exit status is 0 only where the command did what
  * it says, 2 for a wrong argument and 1 for any other failure, each with one line that says what to change.
+ *
+ * <p>The core's commands are listed here. Each optional module adds its own by a {@link CommandProvider}.
  */
 @Command(
     name = "gavel",
@@ -131,8 +126,6 @@ import java.util.function.Function;
     synopsisSubcommandLabel = "COMMAND",
     description = "A stock exchange that runs as a Raft-replicated service.",
     subcommands = {
-        DemoCommand.class,
-        SandboxCommand.class,
         InitCommand.class,
         UpCommand.class,
         DownCommand.class,
@@ -142,13 +135,8 @@ import java.util.function.Function;
         GatewayCommand.class,
         AlertsCommand.class,
         DropCopyCommand.class,
-        KafkaExportCommand.class,
         ClientGatewayCommand.class,
         FixCommand.class,
-        ConsoleCommand.class,
-        BrokerCommand.class,
-        ReporterCommand.class,
-        ReportCommand.class,
         StatusCommand.class,
         TopCommand.class,
         ExplainCommand.class,
@@ -180,7 +168,6 @@ import java.util.function.Function;
         BookCommand.class,
         TradesCommand.class,
         ItchCommand.class,
-        VenueMakerCommand.class,
         OrderCommand.class,
         WhyCommand.class,
         AccountCommand.class,
@@ -208,8 +195,6 @@ import java.util.function.Function;
         CredentialCommand.class,
         CertificateCommand.class,
         KitCommand.class,
-        MatchCommand.class,
-        ReplayItchCommand.class,
         ContextCommand.class,
         ShellCommand.class,
         CompletionCommand.class,
@@ -264,17 +249,23 @@ public final class Gavel implements Runnable
         final Caller caller)
     {
         // Reading the options of all commands takes longer than most commands do.
-        for (final Class<?> type : Gavel.class.getAnnotation(Command.class).subcommands())
+        final Class<?> type = args.length == 0 ? null : commandNamed(args[0]);
+        if (type == null || type == CompletionCommand.class || type == ShellCommand.class)
         {
-            if (args.length > 0 && args[0].equals(type.getAnnotation(Command.class).name()) &&
-                type != CompletionCommand.class && type != ShellCommand.class)
-            {
-                final CommandLine one = new CommandLine(
-                    CommandSpec.create().name("gavel"), new Factory(connector, caller)).addSubcommand(type);
-                return configure(one, out, err, caller);
-            }
+            return commandLine(out, err, connector, caller);
         }
-        return commandLine(out, err, connector, caller);
+        final CommandSpec root = CommandSpec.create().name("gavel").versionProvider(new Version());
+        return configure(new CommandLine(root, new Factory(connector, caller)).addSubcommand(type), out, err, caller);
+    }
+
+    /** The core's command of that name, or else an optional module's; null for none. */
+    private static Class<?> commandNamed(final String name)
+    {
+        final Predicate<Class<?>> hasName = type -> name.equals(type.getAnnotation(Command.class).name());
+        return Stream.of(Gavel.class.getAnnotation(Command.class).subcommands()).filter(hasName).findFirst()
+            .or(() -> CommandProvider.all().stream().flatMap(provider -> provider.commands().stream())
+            .filter(hasName).findFirst())
+            .orElse(null);
     }
 
     /**
@@ -308,6 +299,11 @@ public final class Gavel implements Runnable
     private static CommandLine configure(
         final CommandLine commandLine, final PrintWriter out, final PrintWriter err, final Caller caller)
     {
+        final CommandLine staff = commandLine.getSubcommands().get("staff");
+        if (staff != null)
+        {
+            CommandProvider.all().forEach(provider -> provider.staffCommands().forEach(staff::addSubcommand));
+        }
         Examples.addTo(commandLine);
         final ITypeConverter<Long> whole = converter(Long::valueOf, "no whole number, or too large");
         return commandLine

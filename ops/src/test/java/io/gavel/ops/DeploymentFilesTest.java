@@ -6,6 +6,7 @@ import io.gavel.gateway.GatewayContext;
 import io.gavel.notifier.NotifierSettings;
 import io.gavel.ops.remote.VenueFile;
 import io.gavel.venue.ScramSha256;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ class DeploymentFilesTest
 
     @ParameterizedTest
     @ValueSource(strings = { "node", "gateway", "client-gateway", "console", "backup", "reporter", "courier" })
+    @Tag("optional")
     void shouldTakeTheCommandOfAUnit(final String unit) throws IOException
     {
         String command = find("systemd/gavel-" + unit + ".service", "^ExecStart=/usr/bin/gavel (.*)").get(0);
@@ -65,6 +67,7 @@ class DeploymentFilesTest
     }
 
     @Test
+    @Tag("optional")
     void shouldTakeTheCommandsOfTheContainersAndOfThePage() throws IOException
     {
         find(COMPOSE, "command: (?:>-\\s+)?(.*(?:\\n +--.*)*)").forEach(this::assertParses);

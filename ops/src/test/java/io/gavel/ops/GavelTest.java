@@ -4,6 +4,7 @@ import io.gavel.ops.cli.Output;
 import io.gavel.venue.ScramSha256;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -257,6 +258,7 @@ class GavelTest
     }
 
     @Test
+    @Tag("optional")
     void shouldEndTheHelpOfEveryCommandWithExamplesThatAreUnderstood()
     {
         checkExamples(Gavel.commandLine(Run.nowhere(), Run.nowhere()));

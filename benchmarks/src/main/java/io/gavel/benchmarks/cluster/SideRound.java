@@ -6,7 +6,6 @@ import io.gavel.benchmarks.load.Load;
 import io.gavel.benchmarks.load.LoadLoop;
 import io.gavel.benchmarks.load.StepStats;
 import io.gavel.benchmarks.load.Wires;
-import io.gavel.cluster.EchoNode;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.explain.FlightRecordings;

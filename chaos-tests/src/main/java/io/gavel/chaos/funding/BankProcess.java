@@ -2,7 +2,7 @@ package io.gavel.chaos.funding;
 
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.client.GavelClient;
-import io.gavel.ops.demo.PretendBank;
+import io.gavel.ops.custodian.PretendBank;
 import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.VenueChild;
 import io.gavel.process.Jvm;

@@ -10,32 +10,32 @@ import static io.gavel.itch.ItchField.*;
  */
 public enum ItchType
 {
-    SYSTEM_EVENT('S', EVENT_CODE),
-    STOCK_DIRECTORY('R', STOCK, MARKET_CATEGORY, FINANCIAL_STATUS, ROUND_LOT_SIZE, ROUND_LOTS_ONLY,
+    SYSTEM_EVENT('S', "system event", EVENT_CODE),
+    STOCK_DIRECTORY('R', "stock directory", STOCK, MARKET_CATEGORY, FINANCIAL_STATUS, ROUND_LOT_SIZE, ROUND_LOTS_ONLY,
         ISSUE_CLASSIFICATION, ISSUE_SUB_TYPE, AUTHENTICITY, SHORT_SALE_THRESHOLD, IPO_FLAG, LULD_TIER, ETP_FLAG,
         ETP_LEVERAGE_FACTOR, INVERSE),
-    STOCK_TRADING_ACTION('H', STOCK, TRADING_STATE, RESERVED, REASON),
-    REG_SHO_RESTRICTION('Y', 20),
-    MARKET_PARTICIPANT_POSITION('L', 26),
-    MWCB_DECLINE_LEVEL('V', 35),
-    MWCB_STATUS('W', BREACHED_LEVEL),
-    IPO_QUOTING_PERIOD('K', 28),
-    LULD_AUCTION_COLLAR('J', 35),
-    OPERATIONAL_HALT('h', STOCK, MARKET_CODE, HALT_ACTION),
-    ADD_ORDER('A', REFERENCE, SIDE, SHARES, STOCK, PRICE),
-    ADD_ORDER_ATTRIBUTED('F', REFERENCE, SIDE, SHARES, STOCK, PRICE, ATTRIBUTION),
-    ORDER_EXECUTED('E', REFERENCE, SHARES, MATCH_NUMBER),
-    ORDER_EXECUTED_WITH_PRICE('C', REFERENCE, SHARES, MATCH_NUMBER, PRINTABLE, PRICE),
-    ORDER_CANCEL('X', REFERENCE, SHARES),
-    ORDER_DELETE('D', REFERENCE),
-    ORDER_REPLACE('U', REFERENCE, NEW_REFERENCE, SHARES, PRICE),
-    TRADE('P', REFERENCE, SIDE, SHARES, STOCK, PRICE, MATCH_NUMBER),
-    CROSS_TRADE('Q', CROSS_SHARES, STOCK, PRICE, MATCH_NUMBER, CROSS_TYPE),
-    BROKEN_TRADE('B', MATCH_NUMBER),
-    NET_ORDER_IMBALANCE('I', PAIRED_SHARES, IMBALANCE_SHARES, IMBALANCE_DIRECTION, STOCK, FAR_PRICE, NEAR_PRICE,
-        REFERENCE_PRICE, CROSS_TYPE, PRICE_VARIATION),
-    RETAIL_INTEREST('N', 20),
-    DIRECT_LISTING('O', 48);
+    STOCK_TRADING_ACTION('H', "stock trading action", STOCK, TRADING_STATE, RESERVED, REASON),
+    REG_SHO_RESTRICTION('Y', "Reg SHO restriction", 20),
+    MARKET_PARTICIPANT_POSITION('L', "market participant position", 26),
+    MWCB_DECLINE_LEVEL('V', "MWCB decline level", 35),
+    MWCB_STATUS('W', "MWCB status", BREACHED_LEVEL),
+    IPO_QUOTING_PERIOD('K', "IPO quoting period", 28),
+    LULD_AUCTION_COLLAR('J', "LULD auction collar", 35),
+    OPERATIONAL_HALT('h', "operational halt", STOCK, MARKET_CODE, HALT_ACTION),
+    ADD_ORDER('A', "add order", REFERENCE, SIDE, SHARES, STOCK, PRICE),
+    ADD_ORDER_ATTRIBUTED('F', "add order with attribution", REFERENCE, SIDE, SHARES, STOCK, PRICE, ATTRIBUTION),
+    ORDER_EXECUTED('E', "order executed", REFERENCE, SHARES, MATCH_NUMBER),
+    ORDER_EXECUTED_WITH_PRICE('C', "order executed with price", REFERENCE, SHARES, MATCH_NUMBER, PRINTABLE, PRICE),
+    ORDER_CANCEL('X', "order cancel", REFERENCE, SHARES),
+    ORDER_DELETE('D', "order delete", REFERENCE),
+    ORDER_REPLACE('U', "order replace", REFERENCE, NEW_REFERENCE, SHARES, PRICE),
+    TRADE('P', "trade", REFERENCE, SIDE, SHARES, STOCK, PRICE, MATCH_NUMBER),
+    CROSS_TRADE('Q', "cross trade", CROSS_SHARES, STOCK, PRICE, MATCH_NUMBER, CROSS_TYPE),
+    BROKEN_TRADE('B', "broken trade", MATCH_NUMBER),
+    NET_ORDER_IMBALANCE('I', "net order imbalance", PAIRED_SHARES, IMBALANCE_SHARES, IMBALANCE_DIRECTION, STOCK,
+        FAR_PRICE, NEAR_PRICE, REFERENCE_PRICE, CROSS_TYPE, PRICE_VARIATION),
+    RETAIL_INTEREST('N', "retail interest", 20),
+    DIRECT_LISTING('O', "direct listing with capital raise", 48);
 
     /** Length of the longest message, in bytes. */
     public static final int LENGTH_MAX = 50;
@@ -53,17 +53,20 @@ public enum ItchType
     // By the field's ordinal; 0 where the type lacks the field.
     private final int[] offsets = new int[ItchField.values().length];
     private final char code;
+    private final String words;
     private final int length;
 
-    ItchType(final char code, final ItchField... body)
+    ItchType(final char code, final String words, final ItchField... body)
     {
         this.code = code;
+        this.words = words;
         this.length = place(placeHeader(), body);
     }
 
-    ItchType(final char code, final int length)
+    ItchType(final char code, final String words, final int length)
     {
         this.code = code;
+        this.words = words;
         this.length = length;
         placeHeader();
     }
@@ -84,6 +87,12 @@ public enum ItchType
     public int length()
     {
         return length;
+    }
+
+    /** The type for a person, as in {@code A (add order)}. */
+    public String label()
+    {
+        return code + " (" + words + ")";
     }
 
     int offsetOf(final ItchField field)

@@ -37,8 +37,9 @@ class ModulesTest
     // One compares with the times of files, and the other is a broker's client.
     private static final Set<String> MAY_ASK_THE_SYSTEM = Set.of("SessionRegistry.java", "FixClient.java");
 
-    // Below io.gavel. The simulation and two benchmarks reach into these: take packages out, and add none.
-    private static final Set<String> SPLIT_PACKAGES = Set.of("client", "cluster", "itch.receiver");
+    private static final String CORE_MODULES = "/project/modules/module";
+    private static final String OPTIONAL_PARTS = "/project/profiles/profile[id = 'optional-parts']";
+    private static final String MODULES = CORE_MODULES + " | " + OPTIONAL_PARTS + "/modules/module";
 
     // A module may also use what these may use.
     private static final Map<String, Set<String>> ARROWS = Map.ofEntries(
@@ -55,18 +56,20 @@ class ModulesTest
         Map.entry("reporter", Set.of("client-sdk", "event-stream")),
         Map.entry("sandbox", Set.of("cluster-node", "market-data-gateway", "client-gateway", "reporter")),
         Map.entry("broker", Set.of("client-sdk", "itch", "notifier")),
-        Map.entry("admin", Set.of("cluster-node", "market-data-gateway", "client-gateway", "reporter")),
-        Map.entry("console", Set.of("admin")),
-        Map.entry("supervisor", Set.of("console", "sandbox", "broker")),
-        // The command match holds the engine against test-support's naive one.
-        Map.entry("replay", Set.of("supervisor", "test-support")),
+        Map.entry("admin", Set.of("cluster-node", "market-data-gateway", "client-gateway")),
+        Map.entry("supervisor", Set.of("admin")),
         Map.entry("migration", Set.of("admin")),
-        Map.entry("ops", Set.of("replay", "migration")));
+        Map.entry("ops", Set.of("supervisor", "migration")),
+        Map.entry("reports", Set.of("admin", "reporter")),
+        Map.entry("console", Set.of("reports")),
+        // The command match holds the engine against test-support's naive one.
+        Map.entry("replay", Set.of("supervisor", "sandbox", "test-support")),
+        Map.entry("demo", Set.of("console", "replay", "broker")));
 
     @Test
     void shouldDependOnlyAlongTheArrows() throws Exception
     {
-        final List<String> modules = texts(ROOT, "/project/modules/module");
+        final List<String> modules = texts(ROOT, MODULES);
         assertTrue(modules.contains("client-gateway"), modules::toString);
         for (final String folder : modules.stream().filter(each -> !EVIDENCE.contains(each)).toList())
         {
@@ -79,10 +82,30 @@ class ModulesTest
     }
 
     @Test
-    void shouldSplitNoFurtherPackageOverModules() throws Exception
+    void shouldBuildTheCoreWithoutAnOptionalModule() throws Exception
+    {
+        final List<String> core = texts(ROOT, CORE_MODULES);
+        assertTrue(core.containsAll(List.of(
+            "schema", "engine", "cluster-node", "client-sdk", "market-data-gateway", "ops", "chaos-tests")),
+            core::toString);
+        final List<String> names = core.stream().map(folder -> Path.of(folder).getFileName().toString()).toList();
+        for (final String folder : core)
+        {
+            final List<String> used =
+                texts(ROOT.resolve(folder), "/project/dependencies/dependency[groupId = 'io.gavel']/artifactId");
+            used.removeAll(names);
+            assertEquals(List.of(), used, folder + " may name these only in its profile optional-parts");
+            assertEquals(List.of(), texts(ROOT.resolve(folder),
+                OPTIONAL_PARTS + "/dependencies/dependency[not(scope = 'runtime' or scope = 'test')]/artifactId"),
+                folder + " must not compile its main code against these");
+        }
+    }
+
+    @Test
+    void shouldSplitNoPackageOverModules() throws Exception
     {
         final Map<String, Set<String>> modulesByPackage = new TreeMap<>();
-        for (final String module : texts(ROOT, "/project/modules/module"))
+        for (final String module : texts(ROOT, MODULES))
         {
             for (final String name : packages(module))
             {
@@ -90,9 +113,6 @@ class ModulesTest
             }
         }
         modulesByPackage.values().removeIf(modules -> modules.size() == 1);
-        assertEquals(List.of(), SPLIT_PACKAGES.stream().filter(name -> !modulesByPackage.containsKey(name)).toList(),
-            "these are split no more: take them out of SPLIT_PACKAGES");
-        modulesByPackage.keySet().removeAll(SPLIT_PACKAGES);
         assertEquals(Map.of(), modulesByPackage, "these packages lie in several modules: give each to one");
     }
 
@@ -145,7 +165,7 @@ class ModulesTest
 
     private static Path folderOf(final String module) throws Exception
     {
-        return texts(ROOT, "/project/modules/module").stream().map(ROOT::resolve)
+        return texts(ROOT, MODULES).stream().map(ROOT::resolve)
             .filter(folder -> folder.endsWith(module)).findFirst().orElseThrow();
     }
 

@@ -13,12 +13,9 @@ import io.gavel.ops.cli.ServerCommand;
 import io.gavel.ops.cli.ServerOptions;
 import io.gavel.ops.cli.StoreSizeConverter;
 import io.gavel.ops.launcher.GroupOptions;
-import io.gavel.ops.ledger.ReportsPlace;
+import io.gavel.ops.ledger.LedgerAccess;
 import io.gavel.ops.ledger.ShardReportsOption;
 import io.gavel.process.ShutdownHook;
-import io.gavel.reporter.Reports;
-import io.gavel.reporter.serve.LedgerPayments;
-import io.gavel.reporter.serve.OwnReports;
 import io.gavel.settings.GatewayConfigurationException;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.http.WebServer;
@@ -77,9 +74,9 @@ public final class ClientGatewayServeCommand extends ServerCommand
         description = "What the records may take, such as 100g, or unlimited.")
     private Long recordsBytes;
 
-    @Option(names = "--reports", paramLabel = "DIR|JDBC-URL", converter = ReportsPlace.class,
+    @Option(names = "--reports", paramLabel = "DIR|JDBC-URL", converter = LedgerAccess.Converter.class,
         description = "The reporter's directory or database, from which traders then get their own reports.")
-    private Reports reports;
+    private LedgerAccess reports;
 
     @Mixin
     private ShardReportsOption shardReports;
@@ -227,9 +224,9 @@ public final class ClientGatewayServeCommand extends ServerCommand
         settings.recordsBytes = kept.bytes();
         settings.consumer = consumer.name();
         settings.replaysAll = replaysAll;
-        final Reports ofVenue = shardReports.join(reports, Map.of(), output);
-        settings.reports = ofVenue == null ? null : new OwnReports(ofVenue);
-        settings.payments = ofVenue == null ? null : new LedgerPayments(ofVenue);
+        final LedgerAccess ofVenue = shardReports.join(reports, LedgerAccess::withShards, Map.of(), output);
+        settings.reports = ofVenue == null ? null : ofVenue.traderReports();
+        settings.payments = ofVenue == null ? null : ofVenue.payments();
         settings.patience = patience;
         settings.notifier = notifier == null ? null : NotifierSettings.read(notifier);
         server.applyTo(settings, data, output);

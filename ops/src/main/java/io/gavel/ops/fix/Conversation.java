@@ -5,7 +5,7 @@ import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
-import io.gavel.ops.demo.DemoAccess;
+import io.gavel.ops.remote.DemoAccess;
 import io.gavel.text.TextFile;
 import io.gavel.trading.fix.FixClient;
 import io.gavel.trading.fix.FixVersion;

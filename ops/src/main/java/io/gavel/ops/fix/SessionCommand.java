@@ -11,7 +11,7 @@ import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.ops.demo.DemoAccess;
+import io.gavel.ops.remote.DemoAccess;
 import io.gavel.ops.remote.VenueFile;
 import io.gavel.schema.Role;
 import io.gavel.tls.CertifiedKey;

@@ -1,9 +1,9 @@
 package io.gavel.ops.funding;
 
+import io.gavel.bank.BankStatement;
+import io.gavel.bank.PaymentLine;
+import io.gavel.bank.PaymentLines;
 import io.gavel.client.Payment;
-import io.gavel.reporter.bank.BankStatement;
-import io.gavel.reporter.bank.PaymentLine;
-import io.gavel.reporter.bank.PaymentLines;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
 import io.gavel.text.TextException;

@@ -4,9 +4,8 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.PaymentLists;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.ops.ledger.ReportsPlace;
-import io.gavel.reporter.Reports;
-import io.gavel.reporter.serve.LedgerPayments;
+import io.gavel.ops.ledger.LedgerAccess;
+import io.gavel.ops.ledger.ReporterPlugin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
@@ -15,9 +14,9 @@ import java.io.UncheckedIOException;
 /** Says where a command reads the payments that the venue has forgotten. */
 final class LedgerOption
 {
-    @Option(names = "--reports", paramLabel = "DIR|JDBC-URL", converter = ReportsPlace.class,
+    @Option(names = "--reports", paramLabel = "DIR|JDBC-URL", converter = LedgerAccess.Converter.class,
         description = "The reporter's directory or database, for older payments (default: that in the venue's file).")
-    private Reports reports;
+    private LedgerAccess reports;
 
     PaymentLists lists(final GavelClient client, final VenueOptions venue, final Output output)
         throws InterruptedException
@@ -25,8 +24,9 @@ final class LedgerOption
         try
         {
             final String place = venue.venue(output).reports();
-            final Reports named = reports != null || place == null ? reports : Reports.at(place);
-            return client.funding().lists(named == null ? null : new LedgerPayments(named));
+            final LedgerAccess named =
+                reports != null || place == null ? reports : ReporterPlugin.load().ledgerAt(place);
+            return client.funding().lists(named == null ? null : named.payments());
         }
         catch (final IOException e)
         {

@@ -11,7 +11,6 @@ import io.gavel.ops.cli.ShardOption;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.remote.HttpAnswer;
 import io.gavel.ops.remote.Patience;
-import io.gavel.ops.replay.ItchMessageType;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -233,7 +232,7 @@ final class ListenCommand extends VenueCommand
             counters.get(Counter.REQUESTS) + " requests, " + counters.get(Counter.SNAPSHOTS) + " snapshots, " +
             counters.get(Counter.MALFORMED_PACKETS) + " malformed packets");
         receiver.books().withoutEffect().forEach((type, count) ->
-            output.progress("without effect on the books: " + count + " of " + ItchMessageType.of(type.code())));
+            output.progress("without effect on the books: " + count + " of " + type.label()));
     }
 
     private static String whyNotLive(final ItchReceiver receiver)

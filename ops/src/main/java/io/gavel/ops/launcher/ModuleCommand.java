@@ -1,7 +1,6 @@
 package io.gavel.ops.launcher;
 
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.TreeMap;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandProvider;
@@ -27,7 +26,7 @@ public final class ModuleCommand extends GavelCommand
     /** Adds the commands of other modules, and stands in for those that are not on the class path. */
     public static void addTo(final CommandLine commandLine)
     {
-        for (final CommandProvider provider : ServiceLoader.load(CommandProvider.class))
+        for (final CommandProvider provider : CommandProvider.all())
         {
             provider.commands().forEach(commandLine::addSubcommand);
         }

@@ -10,7 +10,6 @@ import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.QueryCommand;
 import io.gavel.ops.cli.Table;
-import io.gavel.ops.console.ProviderCheckCommand;
 import io.gavel.schema.LogonKind;
 import io.gavel.venue.EnumNames;
 import picocli.CommandLine.Command;
@@ -25,7 +24,6 @@ import tools.jackson.databind.node.ObjectNode;
     subcommands = {
         StaffCommand.ListAll.class, StaffCommand.Logon.class, StaffCommand.Demand.class, StaffCommand.ResetFactor.class,
         ProposalCommand.Control.class,
-        ProviderCheckCommand.class,
     })
 public final class StaffCommand extends CommandGroup
 {

@@ -3,6 +3,7 @@ package io.gavel.ops.cli;
 import io.gavel.ops.Run;
 import io.gavel.ops.venue.FreePorts;
 import io.gavel.trading.http.WebServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ class ServerOptionsTest
 
     @ParameterizedTest
     @ValueSource(strings = {"console", "drop-copy serve"})
+    @Tag("optional")
     void shouldRefuseToServeANetworkWithoutTls(final String command)
     {
         final Run run = Run.of(Run.words(

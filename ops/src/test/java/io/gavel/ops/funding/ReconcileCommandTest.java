@@ -3,7 +3,7 @@ package io.gavel.ops.funding;
 import io.gavel.client.GavelClient;
 import io.gavel.cluster.TestCluster;
 import io.gavel.ops.Run;
-import io.gavel.ops.demo.PretendBank;
+import io.gavel.ops.custodian.PretendBank;
 import io.gavel.ops.released.Calls;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package io.gavel.ops.itch;
 
-import io.gavel.ops.replay.ItchMessageType;
+import io.gavel.itch.ItchType;
 import io.gavel.schema.Side;
 
 import java.io.ByteArrayOutputStream;
@@ -46,13 +46,13 @@ public final class ItchWriter
     /** A stock directory message. */
     public ItchWriter directory()
     {
-        final ByteBuffer message = begin(ItchMessageType.STOCK_DIRECTORY);
+        final ByteBuffer message = begin(ItchType.STOCK_DIRECTORY);
         putStock(message, 11);
         return end(message);
     }
 
     /** A message of any type with nothing but its header. */
-    public ItchWriter other(final ItchMessageType type)
+    public ItchWriter other(final ItchType type)
     {
         return end(begin(type));
     }
@@ -60,19 +60,19 @@ public final class ItchWriter
     /** An add order message. */
     public ItchWriter add(final long reference, final Side side, final long shares, final long priceMinor)
     {
-        return add(ItchMessageType.ADD_ORDER, reference, side, shares, priceMinor);
+        return add(ItchType.ADD_ORDER, reference, side, shares, priceMinor);
     }
 
     /** An add order message with attribution. */
     public ItchWriter addAttributed(final long reference, final Side side, final long shares, final long priceMinor)
     {
-        return add(ItchMessageType.ADD_ORDER_ATTRIBUTED, reference, side, shares, priceMinor);
+        return add(ItchType.ADD_ORDER_ATTRIBUTED, reference, side, shares, priceMinor);
     }
 
     /** An order executed message. */
     public ItchWriter execute(final long reference, final long shares)
     {
-        final ByteBuffer message = begin(ItchMessageType.ORDER_EXECUTED);
+        final ByteBuffer message = begin(ItchType.ORDER_EXECUTED);
         message.putLong(11, reference).putInt(19, (int)shares).putLong(23, matchNumber);
         return end(message);
     }
@@ -80,7 +80,7 @@ public final class ItchWriter
     /** An order executed with price message. */
     public ItchWriter executeAt(final long reference, final long shares, final long priceMinor)
     {
-        final ByteBuffer message = begin(ItchMessageType.ORDER_EXECUTED_WITH_PRICE);
+        final ByteBuffer message = begin(ItchType.ORDER_EXECUTED_WITH_PRICE);
         message.putLong(11, reference).putInt(19, (int)shares).putLong(23, matchNumber).put(31, (byte)'Y')
             .putInt(32, (int)priceMinor);
         return end(message);
@@ -96,14 +96,14 @@ public final class ItchWriter
     /** An order executed with price message that is not printable. */
     public ItchWriter executeInCross(final long reference, final long shares, final long priceMinor)
     {
-        return end(begin(ItchMessageType.ORDER_EXECUTED_WITH_PRICE).putLong(11, reference).putInt(19, (int)shares)
+        return end(begin(ItchType.ORDER_EXECUTED_WITH_PRICE).putLong(11, reference).putInt(19, (int)shares)
             .putLong(23, matchNumber).put(31, (byte)'N').putInt(32, (int)priceMinor));
     }
 
     /** A cross trade message. */
     public ItchWriter cross(final long shares, final long priceMinor)
     {
-        final ByteBuffer message = begin(ItchMessageType.CROSS_TRADE);
+        final ByteBuffer message = begin(ItchType.CROSS_TRADE);
         putStock(message, 19);
         return end(message.putLong(11, shares).putInt(27, (int)priceMinor).putLong(31, matchNumber).put(39, (byte)'O'));
     }
@@ -111,13 +111,13 @@ public final class ItchWriter
     /** A broken trade message. */
     public ItchWriter broken()
     {
-        return end(begin(ItchMessageType.BROKEN_TRADE).putLong(11, matchNumber));
+        return end(begin(ItchType.BROKEN_TRADE).putLong(11, matchNumber));
     }
 
     /** A message S, W, H or h, by its code and the letters behind its stock: {@code HT}, {@code hQH}, {@code W1}. */
     public ItchWriter status(final String letters)
     {
-        final ByteBuffer message = begin(ItchMessageType.of(letters.charAt(0)));
+        final ByteBuffer message = begin(ItchType.of(letters.charAt(0)));
         final boolean isOfStock = message.capacity() > 12;
         if (isOfStock)
         {
@@ -130,7 +130,7 @@ public final class ItchWriter
     /** An order cancel message. */
     public ItchWriter reduce(final long reference, final long shares)
     {
-        final ByteBuffer message = begin(ItchMessageType.ORDER_CANCEL);
+        final ByteBuffer message = begin(ItchType.ORDER_CANCEL);
         message.putLong(11, reference).putInt(19, (int)shares);
         return end(message);
     }
@@ -138,7 +138,7 @@ public final class ItchWriter
     /** An order delete message. */
     public ItchWriter delete(final long reference)
     {
-        final ByteBuffer message = begin(ItchMessageType.ORDER_DELETE);
+        final ByteBuffer message = begin(ItchType.ORDER_DELETE);
         message.putLong(11, reference);
         return end(message);
     }
@@ -146,7 +146,7 @@ public final class ItchWriter
     /** An order replace message. */
     public ItchWriter replace(final long reference, final long newReference, final long shares, final long priceMinor)
     {
-        final ByteBuffer message = begin(ItchMessageType.ORDER_REPLACE);
+        final ByteBuffer message = begin(ItchType.ORDER_REPLACE);
         message.putLong(11, reference).putLong(19, newReference).putInt(27, (int)shares).putInt(31, (int)priceMinor);
         return end(message);
     }
@@ -154,7 +154,7 @@ public final class ItchWriter
     /** A trade message of an order that was not displayed. */
     public ItchWriter hiddenTrade(final Side side, final long shares, final long priceMinor)
     {
-        final ByteBuffer message = begin(ItchMessageType.TRADE);
+        final ByteBuffer message = begin(ItchType.TRADE);
         message.put(19, (byte)(side == Side.BUY ? 'B' : 'S')).putInt(20, (int)shares).putInt(32, (int)priceMinor)
             .putLong(36, 1);
         putStock(message, 24);
@@ -181,7 +181,7 @@ public final class ItchWriter
     }
 
     private ItchWriter add(
-        final ItchMessageType type, final long reference, final Side side, final long shares, final long priceMinor)
+        final ItchType type, final long reference, final Side side, final long shares, final long priceMinor)
     {
         final ByteBuffer message = begin(type);
         message.putLong(11, reference).put(19, (byte)(side == Side.BUY ? 'B' : 'S')).putInt(20, (int)shares)
@@ -190,7 +190,7 @@ public final class ItchWriter
         return end(message);
     }
 
-    private ByteBuffer begin(final ItchMessageType type)
+    private ByteBuffer begin(final ItchType type)
     {
         final ByteBuffer message = ByteBuffer.allocate(type.length());
         message.put(0, (byte)type.code()).putShort(1, (short)locate).putShort(3, (short)0)

@@ -1,6 +1,7 @@
 package io.gavel.ops.manual;
 
 import io.gavel.ops.Run;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.ParameterException;
 
@@ -30,6 +31,7 @@ class CommandsTest
         Pattern.compile("(?m)^ *```.*|^ {4}\\S.*|(?<=`)(?:\\./)?gavel [^`]+");
 
     @Test
+    @Tag("optional")
     void shouldUnderstandEveryCommand() throws IOException
     {
         final List<String> faults = new ArrayList<>();

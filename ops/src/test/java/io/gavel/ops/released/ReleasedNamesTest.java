@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 class ReleasedNamesTest
 {
     private static final Path LAUNCHER = Path.of("../gavel");
-    private static final List<String> OPS_MODULES =
-        List.of("ops", "ops/admin", "ops/console", "ops/supervisor", "ops/replay", "ops/migration");
+    private static final List<String> OPS_MODULES = List.of(
+        "ops", "ops/admin", "ops/reports", "ops/console", "ops/supervisor", "ops/replay", "ops/demo", "ops/migration");
     private static final Pattern VARIABLE = Pattern.compile("[\"{](GAVEL_[A-Z_]+)[\":]");
     private static final Pattern KEY = Pattern.compile("\"(gavel\\.[a-z.]+)\"");
 

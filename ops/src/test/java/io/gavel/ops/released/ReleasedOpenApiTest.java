@@ -19,6 +19,7 @@ class ReleasedOpenApiTest
     private JsonNode document;
 
     @Test
+    @Tag("optional")
     void shouldKeepEveryReleasedRouteParameterAndField() throws IOException
     {
         addDocument("market-data", "/openapi.json");

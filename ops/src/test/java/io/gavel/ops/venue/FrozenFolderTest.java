@@ -33,6 +33,7 @@ class FrozenFolderTest
 
     @ParameterizedTest
     @ValueSource(strings = {"96832047", "9e918651", "a00d52fb", "560c011bd"})
+    @Tag("optional")
     void shouldTakeTheCommandOfEachProcess(final String release) throws IOException
     {
         final Path folder = unpack(release);

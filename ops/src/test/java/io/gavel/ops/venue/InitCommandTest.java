@@ -192,6 +192,7 @@ class InitCommandTest
     }
 
     @Test
+    @Tag("optional")
     void shouldPassTheNotifierOnOnlyWhereAllMachinesCanShareIt() throws IOException
     {
         Run.of("init", folder.resolve("one").toString(), "--nodes", "1", "--port",
@@ -287,6 +288,7 @@ class InitCommandTest
     }
 
     @Test
+    @Tag("optional")
     void shouldGiveShardsMachinesOfTheirOwnAndFollowThemOnTheFirstOnes() throws IOException
     {
         assertEquals(0, Run.of("init", folder.toString(), "--hosts=a,b,c", "--no-backup").status());
@@ -321,6 +323,7 @@ class InitCommandTest
     }
 
     @Test
+    @Tag("optional")
     void shouldGiveEachShardStandbyNodesOnTheStandbyMachines() throws IOException
     {
         assertEquals(0, Run.of("init", folder.toString(), "--hosts=x,y,z", "--standby=a,b,c", "--shards=2",

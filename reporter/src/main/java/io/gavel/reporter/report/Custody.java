@@ -1,8 +1,8 @@
 package io.gavel.reporter.report;
 
-import io.gavel.reporter.bank.BankStatement;
-import io.gavel.reporter.bank.PaymentLine;
-import io.gavel.reporter.bank.StatementSums;
+import io.gavel.bank.BankStatement;
+import io.gavel.bank.PaymentLine;
+import io.gavel.bank.StatementSums;
 import io.gavel.reporter.ledger.Catalog;
 import io.gavel.reporter.ledger.PaymentHistory;
 import io.gavel.reporter.ledger.PaymentState;

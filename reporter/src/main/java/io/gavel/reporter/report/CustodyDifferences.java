@@ -1,8 +1,8 @@
 package io.gavel.reporter.report;
 
-import io.gavel.reporter.bank.BankStatement;
-import io.gavel.reporter.bank.PaymentLine;
-import io.gavel.reporter.bank.PaymentLines;
+import io.gavel.bank.BankStatement;
+import io.gavel.bank.PaymentLine;
+import io.gavel.bank.PaymentLines;
 import io.gavel.reporter.ledger.Day;
 import io.gavel.reporter.ledger.LedgerReader;
 import io.gavel.reporter.ledger.PaymentHistory;

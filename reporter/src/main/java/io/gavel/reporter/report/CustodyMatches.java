@@ -1,6 +1,6 @@
 package io.gavel.reporter.report;
 
-import io.gavel.reporter.bank.PaymentLine;
+import io.gavel.bank.PaymentLine;
 import io.gavel.reporter.ledger.Catalog;
 import io.gavel.reporter.ledger.PaymentHistory;
 import io.gavel.reporter.ledger.PaymentState;

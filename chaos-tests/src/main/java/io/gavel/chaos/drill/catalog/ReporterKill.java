@@ -4,10 +4,10 @@ import io.gavel.chaos.check.Violations;
 import io.gavel.chaos.drill.Drill;
 import io.gavel.chaos.drill.DrillStage;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.ledger.ReporterPlugin;
 import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.LocalReporter;
 import io.gavel.ops.venue.VenueContext;
-import io.gavel.reporter.Reporter;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -184,7 +184,7 @@ final class ReporterKill
 
     private static Path folder(final LocalReporter reporter)
     {
-        return reporter.data().resolve(Reporter.DAYS);
+        return reporter.data().resolve(ReporterPlugin.DAYS_FOLDER);
     }
 
     private static List<String> days(final LocalReporter reporter)

@@ -1,13 +1,13 @@
 package io.gavel.ops.ledger;
 
 import io.gavel.ops.cli.Output;
-import io.gavel.reporter.Reports;
 import picocli.CommandLine.Option;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /** The option {@code --shard-reports}, which names the ledgers of a venue's further shards. */
 public final class ShardReportsOption
@@ -21,10 +21,15 @@ public final class ShardReportsOption
     /**
      * Shard 0's reports, joined with the other shards'.
      *
-     * @param first     null where none is named, which is then the result too.
-     * @param byDefault the places by shard id, for a call without the option.
+     * @param first      null where none is named, which is then the result too.
+     * @param withShards joins it with the ledgers at other places, by shard id.
+     * @param byDefault  the places by shard id, for a call without the option.
      */
-    public Reports join(final Reports first, final Map<Integer, String> byDefault, final Output output)
+    public <T> T join(
+        final T first,
+        final BiFunction<T, Map<Integer, String>, T> withShards,
+        final Map<Integer, String> byDefault,
+        final Output output)
     {
         if (null == first)
         {
@@ -44,6 +49,6 @@ public final class ShardReportsOption
                 throw output.wrongArgument(NAME + " names shard " + parts[0] + " twice");
             }
         }
-        return output.checked(NAME, () -> first.withShards(places));
+        return output.checked(NAME, () -> withShards.apply(first, places));
     }
 }

@@ -1,2 +1,2 @@
-/** Where commands and the console find the reporter's ledger, and the balances to hold against it. */
+/** How the core reaches the reporter, which is optional, and its ledger. */
 package io.gavel.ops.ledger;

@@ -9,8 +9,8 @@ import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.ServerCommand;
 import io.gavel.ops.cli.ServerOptions;
 import io.gavel.ops.cli.StoreSizeConverter;
-import io.gavel.ops.ledger.ReportsPlace;
 import io.gavel.ops.ledger.ShardReportsOption;
+import io.gavel.ops.report.ReportsPlace;
 import io.gavel.reporter.Reports;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -106,8 +106,9 @@ public final class ConsoleCommand extends ServerCommand
             "console-" + settings.venue.members().split(",")[0].replaceAll("[^\\w.]", "-"));
         settings.connectionId = venue.connectionId(output, settings.connectionId);
         settings.reports = reports != null || settings.venue.reports() == null ?
-            shardReports.join(reports, Map.of(), output) :
-            shardReports.join(Reports.at(settings.venue.reports()), settings.venue.shardReports(), output);
+            shardReports.join(reports, Reports::withShards, Map.of(), output) :
+            shardReports.join(
+            Reports.at(settings.venue.reports()), Reports::withShards, settings.venue.shardReports(), output);
         settings.notifier = notifier == null ? null : NotifierSettings.read(notifier);
         if (singleSignOn != null && ownPasswordFile == null)
         {

@@ -6,7 +6,7 @@ import io.gavel.http.Download;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.console.Cell.Tone;
-import io.gavel.ops.ledger.EngineBalances;
+import io.gavel.ops.report.EngineBalances;
 import io.gavel.ops.watch.Sample;
 import io.gavel.reporter.Kind;
 import io.gavel.reporter.Reports;

@@ -1,6 +1,7 @@
 package io.gavel.ops.replay;
 
 import io.gavel.itch.ItchStatus;
+import io.gavel.itch.ItchType;
 import io.gavel.schema.Side;
 
 /**
@@ -17,7 +18,7 @@ public sealed interface ItchMessage
      *
      * @param locate the stock's number of the day; 0 where the message is about no stock.
      */
-    record Header(ItchMessageType type, long offset, int locate, long timestampNs)
+    record Header(ItchType type, long offset, int locate, long timestampNs)
     {
     }
 

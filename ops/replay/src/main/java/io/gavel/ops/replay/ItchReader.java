@@ -3,6 +3,7 @@ package io.gavel.ops.replay;
 import io.gavel.itch.ItchDecoder;
 import io.gavel.itch.ItchField;
 import io.gavel.itch.ItchStatus;
+import io.gavel.itch.ItchType;
 import io.gavel.itch.MoldUdp64;
 import io.gavel.ops.replay.ItchMessage.AddOrder;
 import io.gavel.ops.replay.ItchMessage.BrokenTrade;
@@ -55,7 +56,7 @@ public final class ItchReader implements AutoCloseable
     private static final int BUFFER_LENGTH = 1 << 16;
 
     private final InputStream in;
-    private final byte[] bytes = new byte[ItchMessageType.LENGTH_MAX];
+    private final byte[] bytes = new byte[ItchType.LENGTH_MAX];
     private final DirectBuffer buffer = new UnsafeBuffer(bytes);
     private final ItchDecoder message = new ItchDecoder();
     private final Map<Integer, String> stockByLocate = new HashMap<>();
@@ -151,7 +152,7 @@ public final class ItchReader implements AutoCloseable
             }
             return null;
         }
-        final ItchMessageType type = readBody(offset, length);
+        final ItchType type = readBody(offset, length);
         message.wrap(buffer, 0, length);
         final Header header = new Header(type, offset, message.locate(), timestampNs(offset, type));
         final ItchMessage decoded = decode(header);
@@ -167,14 +168,14 @@ public final class ItchReader implements AutoCloseable
         in.close();
     }
 
-    private ItchMessageType readBody(final long offset, final int length) throws IOException
+    private ItchType readBody(final long offset, final int length) throws IOException
     {
         if (read(offset, 1) < 1)
         {
             throw new ItchFormatException(offset, "the file ends before the message, expected " + length + " bytes");
         }
         final int code = Byte.toUnsignedInt(bytes[0]);
-        final ItchMessageType type = ItchMessageType.of(code);
+        final ItchType type = ItchType.of(code);
         if (type == null)
         {
             throw new ItchFormatException(offset, "message type " + printable(code) + " is none of ITCH 5.0");
@@ -182,13 +183,13 @@ public final class ItchReader implements AutoCloseable
         if (type.length() != length)
         {
             throw new ItchFormatException(
-                offset, "length " + length + ", expected " + type.length() + " for a message " + type);
+                offset, "length " + length + ", expected " + type.length() + " for a message " + type.label());
         }
         final int more = read(offset, 1, length - 1);
         if (more < length - 1)
         {
-            throw new ItchFormatException(
-                offset, "the file ends within a message " + type + ": " + (more + 1) + " of " + length + " bytes");
+            throw new ItchFormatException(offset,
+                "the file ends within a message " + type.label() + ": " + (more + 1) + " of " + length + " bytes");
         }
         return type;
     }
@@ -210,18 +211,19 @@ public final class ItchReader implements AutoCloseable
         }
     }
 
-    private long timestampNs(final long offset, final ItchMessageType type) throws ItchFormatException
+    private long timestampNs(final long offset, final ItchType type) throws ItchFormatException
     {
         final long timestampNs = message.timestampNs();
         if (timestampNs >= NANOS_PER_DAY)
         {
             throw new ItchFormatException(
-                offset, type + ": timestamp " + timestampNs + " ns, expected below " + NANOS_PER_DAY);
+                offset, type.label() + ": timestamp " + timestampNs + " ns, expected below " + NANOS_PER_DAY);
         }
         if (timestampNs < lastTimestampNs)
         {
             throw new ItchFormatException(offset,
-                type + ": timestamp " + timestampNs + " ns is before the last message's " + lastTimestampNs + " ns");
+                type.label() + ": timestamp " + timestampNs + " ns is before the last message's " +
+                lastTimestampNs + " ns");
         }
         lastTimestampNs = timestampNs;
         return timestampNs;
@@ -337,7 +339,8 @@ public final class ItchReader implements AutoCloseable
 
     private static ItchFormatException field(final Header header, final String found, final String expected)
     {
-        return new ItchFormatException(header.offset(), header.type() + ": " + found + ", expected " + expected);
+        return new ItchFormatException(
+            header.offset(), header.type().label() + ": " + found + ", expected " + expected);
     }
 
     private static String printable(final int code)

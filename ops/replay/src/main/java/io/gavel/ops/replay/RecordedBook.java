@@ -232,6 +232,6 @@ public final class RecordedBook
 
     private static ItchFormatException contradiction(final ItchMessage message, final String what)
     {
-        return new ItchFormatException(message.header().offset(), message.header().type() + ": " + what);
+        return new ItchFormatException(message.header().offset(), message.header().type().label() + ": " + what);
     }
 }

@@ -1,5 +1,6 @@
 package io.gavel.ops.replay;
 
+import io.gavel.itch.ItchType;
 import io.gavel.ops.replay.ItchMessage.AddOrder;
 import io.gavel.ops.replay.ItchMessage.HiddenTrade;
 import io.gavel.ops.replay.ItchMessage.StockDirectory;
@@ -31,7 +32,7 @@ public record RecordedMorning(
     List<ReplayStep> steps,
     List<Long> timesNs,
     List<RecordedExecution> trades,
-    Map<ItchMessageType, Long> leftOut,
+    Map<ItchType, Long> leftOut,
     boolean endsTrading)
 {
     /** What ITCH counts prices and money in: it has four decimals. */
@@ -99,7 +100,7 @@ public record RecordedMorning(
     /** What is left out, as {@code 240 of P (trade), 1 of Q (cross trade)}. Empty where nothing is. */
     String leftOutText()
     {
-        return leftOut.entrySet().stream().map((each) -> each.getValue() + " of " + each.getKey())
+        return leftOut.entrySet().stream().map((each) -> each.getValue() + " of " + each.getKey().label())
             .collect(Collectors.joining(", "));
     }
 

@@ -1,5 +1,6 @@
 package io.gavel.ops.replay;
 
+import io.gavel.itch.ItchType;
 import io.gavel.itch.StockState;
 import io.gavel.ops.replay.ItchMessage.AddOrder;
 import io.gavel.ops.replay.ItchMessage.BrokenTrade;
@@ -42,7 +43,7 @@ public final class ReplayTranslation
     private final List<ReplayStep> steps = new ArrayList<>();
     private final List<Long> timesNs = new ArrayList<>();
     private final List<RecordedExecution> trades = new ArrayList<>();
-    private final Map<ItchMessageType, Long> leftOut = new EnumMap<>(ItchMessageType.class);
+    private final Map<ItchType, Long> leftOut = new EnumMap<>(ItchType.class);
     private final Map<Long, ReplayStep.Bust> bustByMatchNumber = new HashMap<>();
 
     // Invariant: has every open order, with its quantity including the part that sweeps have traded.

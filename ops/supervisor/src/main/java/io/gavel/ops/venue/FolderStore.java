@@ -1,7 +1,7 @@
 package io.gavel.ops.venue;
 
 import io.gavel.format.Directories;
-import io.gavel.reporter.ledger.Ledger;
+import io.gavel.ops.ledger.ReporterPlugin;
 import io.gavel.trading.records.GivenIds;
 
 import java.io.IOException;
@@ -26,7 +26,7 @@ record FolderStore(Kind kind, String name, Path directory)
         FIX(FolderProcess.CLIENT_GATEWAY, "--fix-dir", "fix", "sessions/[^/]+(?<!\\.tmp)|stores/[^/]+/[^/]+\\.db"),
         /** The ids that clients gave their orders, and that no event has. */
         GIVEN_IDS(FolderProcess.CLIENT_GATEWAY, "--data", "given-ids", GivenIds.FILE_NAME),
-        LEDGER(FolderProcess.REPORTER, "--data", "ledger", Ledger.FILE_NAME);
+        LEDGER(FolderProcess.REPORTER, "--data", "ledger", ReporterPlugin.LEDGER_FILE);
 
         private final String command;
         private final String option;

@@ -1,10 +1,9 @@
 package io.gavel.ops.venue;
 
-import io.gavel.database.DatabaseException;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.ledger.LedgerAccess;
+import io.gavel.ops.ledger.ReporterPlugin;
 import io.gavel.ops.remote.Patience;
-import io.gavel.reporter.Reports;
-import io.gavel.reporter.ledger.LedgerReader;
-import io.gavel.reporter.report.ReportException;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,19 +54,20 @@ public final class LocalReporter
     /** Waits until its ledger has an event. Gives null then, or else why it does not. */
     public String awaitEvent(final long eventSeq, final Duration timeout) throws InterruptedException
     {
-        final String fault =
-            new Patience(timeout, POLL_MS).poll(() -> lacks(eventSeq), found -> found == null || !process.isAlive());
+        final LedgerAccess ledger = ReporterPlugin.load().ledgerAt(data.toString());
+        final String fault = new Patience(timeout, POLL_MS)
+            .poll(() -> lacks(ledger, eventSeq), found -> found == null || !process.isAlive());
         return process.isAlive() ? fault : process.obituary();
     }
 
-    private String lacks(final long eventSeq)
+    private String lacks(final LedgerAccess ledger, final long eventSeq)
     {
-        try (LedgerReader ledger = Reports.at(data.toString()).open())
+        try
         {
-            final long reached = ledger.reached().eventSeq();
+            final long reached = ledger.eventSeq();
             return reached >= eventSeq ? null : process.name() + " is at event " + reached + ", not at " + eventSeq;
         }
-        catch (final ReportException | DatabaseException e)
+        catch (final CommandFailure e)
         {
             return process.name() + " has no ledger yet: " + e.getMessage();
         }

@@ -18,11 +18,11 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Commands;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.ledger.ReporterPlugin;
 import io.gavel.ops.remote.GatewayStatus;
 import io.gavel.ops.remote.NodeStatus;
 import io.gavel.ops.remote.Patience;
 import io.gavel.ops.remote.VenueFile;
-import io.gavel.reporter.Reporter;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
@@ -170,8 +170,8 @@ public final class Rehearsal
         settings.marketData = marketData;
         settings.requestsPerSecond = 0;
         settings.fix = new FixAcceptor.Settings();
-        try (Reporter reporter = Reporter.launch(new Reporter.Context().directory(directory.path().resolve("reporter"))
-            .venue(members, ArchiveCredentials.ofFollower(ArchiveCredentials.followerKey(verifier()))));
+        try (ReporterPlugin.Running reporter = ReporterPlugin.load().launch(directory.path().resolve("reporter"),
+            members, ArchiveCredentials.ofFollower(ArchiveCredentials.followerKey(verifier())));
             GavelClient operator = connect(members, OPERATOR);
             ClientGateway gateway = ClientGateway.launch(settings))
         {

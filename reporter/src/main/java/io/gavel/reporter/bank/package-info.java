@@ -1,2 +1,0 @@
-/** Reads a bank's statement or a custodian's list. It knows nothing of the ledger. */
-package io.gavel.reporter.bank;
