@@ -269,11 +269,15 @@ public final class Exchange
     {
         final Connection connection = session.connection();
         final Participant sender = venue.participants().get(session.participantId());
-        // A gateway sends commands for other participants.
-        final Participant owner = frame.isOnBehalf() ? venue.participants().get(frame.onBehalfOf()) : sender;
         final boolean isAdmin = InboundMessage.Kind.ADMIN == frame.kind();
+        Participant owner = sender;
+        RejectReason reason = RejectReason.NONE;
+        if (frame.hasEnvelope())
+        {
+            owner = venue.participants().get(frame.onBehalfOf(sender.participantId()));
+            reason = checkEnvelope(sender, owner);
+        }
 
-        final RejectReason reason = checkEnvelope(sender, owner, isAdmin);
         if (RejectReason.NONE != reason)
         {
             refuse(connection, reason);
@@ -283,9 +287,13 @@ public final class Exchange
             admin.onCommand(frame, buffer, owner, connection, answer);
             afterAdminCommand();
         }
-        else
+        else if (Roles.mayTrade(owner.role()))
         {
             tradingCommands[frame.templateId()].execute(this, owner, connection);
+        }
+        else
+        {
+            refuse(connection, RejectReason.NOT_PERMITTED);
         }
 
         connection.outcomes().add(answer.resultId, answer.eventSeq, answer.reason.value());
@@ -297,36 +305,26 @@ public final class Exchange
         }
     }
 
-    // Checks what any command may come with: the symbols behind its ids, whom it is for, and its deadline. OrderEntry
-    // checks a new order's symbols and deadline, because a repeated order has to get DUPLICATE_CL_ORD_ID instead.
-    private RejectReason checkEnvelope(final Participant sender, final Participant owner, final boolean isAdmin)
+    // OrderEntry checks a new order's symbols and deadline, as a repeated order has to get DUPLICATE_CL_ORD_ID instead.
+    private RejectReason checkEnvelope(final Participant sender, final Participant owner)
     {
-        if (frame.hasClaims() && !frame.isNewOrder() &&
-            frame.namesFormerBearer(venue.assets().symbols(), venue.instruments().symbols()))
+        final boolean isNewOrder = frame.isTradingCommand(NewOrderSingleDecoder.TEMPLATE_ID);
+        if (!isNewOrder && frame.namesFormerBearer(venue.assets().symbols(), venue.instruments().symbols()))
         {
             return RejectReason.INSTRUMENT_CHANGED;
         }
-        if (owner != sender)
+        final RejectReason reason = Permissions.checkActingFor(owner, sender);
+        if (RejectReason.NONE != reason)
         {
-            final RejectReason reason = Permissions.checkActingFor(owner, sender);
-            if (RejectReason.NONE != reason)
-            {
-                return reason;
-            }
+            return reason;
         }
-        if (frame.isLate(venue.timeNs()) && !frame.isNewOrder())
+        if (!isNewOrder && frame.isLate(venue.timeNs()))
         {
             return RejectReason.DEADLINE_PASSED;
         }
-        // AdminAdapter checks the role for an admin command.
-        return isAdmin || mayTrade(sender, owner) ? RejectReason.NONE : RejectReason.NOT_PERMITTED;
-    }
-
-    // Cancel on disconnect is a setting of the sender's own connection, so nobody sets it for another.
-    private boolean mayTrade(final Participant sender, final Participant owner)
-    {
-        return Roles.mayTrade(owner.role()) &&
-            (owner == sender || SetCancelOnDisconnectDecoder.TEMPLATE_ID != frame.templateId());
+        // Cancel on disconnect is a setting of the sender's own connection, so nobody sets it for another.
+        return owner != sender && frame.isTradingCommand(SetCancelOnDisconnectDecoder.TEMPLATE_ID) ?
+            RejectReason.NOT_PERMITTED : RejectReason.NONE;
     }
 
     private void refuse(final Connection connection, final RejectReason reason)

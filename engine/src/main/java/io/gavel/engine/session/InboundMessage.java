@@ -229,16 +229,13 @@ public final class InboundMessage
         return 0 != onBehalfOf ? onBehalfOf : senderId;
     }
 
-    /** Whether a whole message names a participant for whom it is sent. */
-    public boolean isOnBehalf()
+    /**
+     * Whether a whole command has an <i>envelope</i> behind its fields: the participant for whom a gateway sends it, a
+     * deadline, or claims of the symbols that its sender expects behind its ids.
+     */
+    public boolean hasEnvelope()
     {
-        return 0 != onBehalfOf;
-    }
-
-    /** The participant that a message names if it {@link #isOnBehalf()}. That participant need not exist. */
-    public int onBehalfOf()
-    {
-        return onBehalfOf;
+        return 0 != (deadlineNs | onBehalfOf | claims);
     }
 
     /** Whether the message is a trader's or an admin command, and can be decoded. */
@@ -247,9 +244,10 @@ public final class InboundMessage
         return isLengthRight && (Kind.ORDER == form.kind || Kind.ADMIN == form.kind);
     }
 
-    public boolean isNewOrder()
+    /** Whether the message is a certain command of a trader. Admin commands use the same template ids. */
+    public boolean isTradingCommand(final int templateId)
     {
-        return Kind.ORDER == form.kind && NewOrderSingleDecoder.TEMPLATE_ID == form.templateId;
+        return Kind.ORDER == form.kind && templateId == form.templateId;
     }
 
     /** Whether a command ends with the byte by which its sender says that he has gathered what funds there are. */
