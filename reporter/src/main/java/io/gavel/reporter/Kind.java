@@ -21,26 +21,62 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The reports that there are, and what each may be asked. */
+/**
+ * The reports that there are, and what each may be asked. The command line, the console, the REST API and the files of
+ * each day all offer the reports of this table.
+ */
 public enum Kind
 {
-    STATEMENT(Statement::new, "asset"),
-    TRADES(Trades::new, "symbol"),
-    HOLDERS(Holders::new, "asset", "at"),
-    FEES(Fees::new, "symbol"),
-    SETTLEMENT(Settlement::new, "asset"),
-    TAX(Form8949::new, "asset", "currency", "washSales", "digital"),
-    ORDERS(OrderTrail::new, "symbol", "order"),
-    SURVEILLANCE(Surveillance::new, "symbol", "selfTrades", "layeringSize", "layeringImbalance", "layeringSeconds",
-        "closeMinutes", "closePercent", "closeBps", "countRatio", "volumeRatio"),
-    JOURNAL(Journal::new, "currency");
+    STATEMENT(Statement::new, Readers.TRADERS_TOO, Span.DAY, Source.ENTRIES, "asset"),
+    TRADES(Trades::new, Readers.TRADERS_TOO, Span.DAY, Source.ENTRIES, "symbol"),
+    HOLDERS(Holders::new, Readers.TRADERS_TOO, Span.DAY, Source.ENTRIES, "asset", "at"),
+    FEES(Fees::new, Readers.TRADERS_TOO, Span.DAY, Source.ENTRIES, "symbol"),
+    SETTLEMENT(Settlement::new, Readers.TRADERS_TOO, Span.DAY, Source.ENTRIES, "asset"),
+    TAX(Form8949::new, Readers.TRADERS_TOO, Span.YEAR, Source.ENTRIES, "asset", "currency", "washSales", "digital"),
+    ORDERS(OrderTrail::new, Readers.TRADERS_TOO, Span.DAY, Source.EVENTS, "symbol", "order"),
+    SURVEILLANCE(Surveillance::new, Readers.STAFF, Span.DAY, Source.EVENTS, "symbol", "selfTrades", "layeringSize",
+        "layeringImbalance", "layeringSeconds", "closeMinutes", "closePercent", "closeBps", "countRatio",
+        "volumeRatio"),
+    JOURNAL(Journal::new, Readers.TRADERS_TOO, Span.YEAR, Source.ENTRIES, "currency");
+
+    private enum Readers
+    {
+        STAFF,
+        /** A trader may ask for the report of the trader's own accounts. */
+        TRADERS_TOO
+    }
+
+    private enum Span
+    {
+        /** Covers today unless other days are named, and each day gets a file of it. */
+        DAY,
+        /** Covers this year unless other days are named. No day gets a file, as later days may change its rows. */
+        YEAR
+    }
+
+    private enum Source
+    {
+        /** The ledger's entries and balances. */
+        ENTRIES,
+        /** The venue's events, which only each shard by itself has in order. */
+        EVENTS
+    }
 
     private final Supplier<Report> report;
+    private final Readers readers;
+    private final Span span;
+    private final Source source;
     private final List<String> names;
 
-    Kind(final Supplier<Report> report, final String... ownNames)
+    /** @param ownNames what the report's {@link Query} may have besides its days and owners. */
+    Kind(
+        final Supplier<Report> report, final Readers readers, final Span span, final Source source,
+        final String... ownNames)
     {
         this.report = report;
+        this.readers = readers;
+        this.span = span;
+        this.source = source;
         names = Stream.concat(Stream.of("day", "from", "to", "year", "participant", "account"), Stream.of(ownNames))
             .toList();
     }
@@ -69,19 +105,17 @@ public enum Kind
     /** Whether a trader may ask for its own. */
     public boolean isForTraders()
     {
-        return SURVEILLANCE != this;
+        return Readers.TRADERS_TOO == readers;
     }
 
-    /** Whether each day gets a file of it. Gains depend on later days too. */
     boolean isDaily()
     {
-        return TAX != this && JOURNAL != this;
+        return Span.DAY == span;
     }
 
-    /** Whether it is made of events, which only each shard by itself has in order. */
     boolean isOfEvents()
     {
-        return ORDERS == this || SURVEILLANCE == this;
+        return Source.EVENTS == source;
     }
 
     Report report()

@@ -2,7 +2,7 @@ package io.gavel.reporter.report;
 
 import java.util.List;
 
-/** One kind of report. An instance answers one query. */
+/** One kind of report, which a row of {@link io.gavel.reporter.Kind} offers. An instance answers one query. */
 public interface Report
 {
     /** In lower case, with underscores. One that begins with {@code >} holds numbers, and is named without it. */

@@ -33,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,8 +49,8 @@ public final class ReportCommand extends VenueCommand
 {
     private static final String DAY = "2026-03-02, today or yesterday";
 
-    @Parameters(paramLabel = "KIND", description = "statement, trades, holders, fees, settlement, tax, orders, " +
-        "surveillance, reconcile, custody or journal.")
+    @Parameters(paramLabel = "KIND", completionCandidates = Kinds.class,
+        description = "One of ${COMPLETION-CANDIDATES}.")
     private String kind;
 
     @Option(names = "--reports", paramLabel = "DIR|JDBC-URL",
@@ -80,6 +81,16 @@ public final class ReportCommand extends VenueCommand
 
     @Mixin
     private QueryOptions query;
+
+    static final class Kinds implements Iterable<String>
+    {
+        @Override
+        public Iterator<String> iterator()
+        {
+            return Stream.concat(
+                Stream.of(Kind.values()).map(Kind::label), Stream.of(Reconciliation.LABEL, Custody.LABEL)).iterator();
+        }
+    }
 
     /** Each is a name of the {@link Query}. */
     static final class QueryOptions
