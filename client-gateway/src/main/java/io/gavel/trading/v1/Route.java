@@ -9,15 +9,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * What is answered where.
+ * One method and path of the REST API, with its handler.
  *
- * @param role       of those whose keys it takes.
- * @param needed     of the key; null for a request that is not signed.
- * @param parameters that its query may have.
+ * @param role       of the participants whose keys may sign the request.
+ * @param needed     the rights that the key must have, or {@link #UNSIGNED}.
+ * @param parameters the names that the request's query may have. Any other name is refused.
+ * @param handler    must not block. The value of its future is sent as JSON.
  */
 record Route(HandlerType method, String path, Role role, KeyRights needed, List<String> parameters,
     Function<Call, CompletableFuture<?>> handler)
 {
+    /** Stands for the rights of a route that answers everybody, without a key. */
+    static final KeyRights UNSIGNED = null;
+
     /** Takes the routes of one role. Spaces separate the parameters. */
     interface Table
     {

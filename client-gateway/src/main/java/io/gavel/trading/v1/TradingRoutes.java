@@ -54,10 +54,14 @@ import static io.gavel.schema.KeyRights.READ;
 import static io.gavel.schema.KeyRights.TRADE;
 import static io.gavel.trading.v1.Call.required;
 import static io.gavel.trading.v1.Documents.list;
+import static io.gavel.trading.v1.Route.UNSIGNED;
 import static io.javalin.http.HandlerType.*;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-/** The REST API {@code /v1}: it translates between JSON and the trading service. */
+/**
+ * The REST API {@code /v1}: it translates between JSON and the trading service. The constructor has the table of
+ * routes, and {@code openapi.json} must describe each of them.
+ */
 public final class TradingRoutes implements Dialect
 {
     private static final ApiPage PAGE = new ApiPage("/docs/trading", "/v1/trading-openapi.json");
@@ -91,12 +95,6 @@ public final class TradingRoutes implements Dialect
 
     record DeadMansTimer(Long timeoutMs)
     {
-    }
-
-    /** Without reports. */
-    public TradingRoutes(final TradingService service, final Requests requests)
-    {
-        this(service, requests, null);
     }
 
     /** The reports are null where the gateway has none. */
@@ -150,14 +148,14 @@ public final class TradingRoutes implements Dialect
         new CustodianRoutes(service).addTo(Route.table(Role.CUSTODIAN, routes));
         new OnboardingRoutes(service, requests).addTo(Route.table(Role.ONBOARDING, routes));
 
-        add(GET, "/v1/time", null, "",
+        add(GET, "/v1/time", UNSIGNED, "",
             call -> completedFuture(
                 Map.of("timeUs", ChronoUnit.MICROS.between(Instant.EPOCH, requests.clock().instant()))));
-        add(GET, "/v1/sealing-key", null, "",
+        add(GET, "/v1/sealing-key", UNSIGNED, "",
             call -> completedFuture(Map.of("sealingKey", service.keys().sealingKey())));
-        add(GET, "/v1/health", null, "", call -> service.subscriptions().eventSeq().thenCompose(this::health));
+        add(GET, "/v1/health", UNSIGNED, "", call -> service.subscriptions().eventSeq().thenCompose(this::health));
         final JsonNode openApi = openApi();
-        add(GET, "/v1/trading-openapi.json", null, "", call -> completedFuture(openApi));
+        add(GET, "/v1/trading-openapi.json", UNSIGNED, "", call -> completedFuture(openApi));
     }
 
     private void add(final HandlerType method, final String path, final KeyRights needed, final String parameters,
@@ -208,7 +206,7 @@ public final class TradingRoutes implements Dialect
         routes.forEach(route -> server.addHttpHandler(route.method(), route.path(), context ->
         {
             final byte[] body = requests.body(context);
-            final Key key = route.needed() == null ? null :
+            final Key key = route.needed() == UNSIGNED ? null :
                 signed.check(context, body, route.needed(), route.role());
             checkQuery(route, context.queryString());
             if ((route.method() == GET || route.method() == DELETE) && !Requests.isBlank(body))

@@ -35,7 +35,7 @@ class OpenApiTest
         ofAlerts.forEach(documented::remove);
         assertEquals(Set.copyOf(new NotifierRoutes(null, null, null, MarketGateways.of(null)).alertRoutes()),
             ofAlerts.stream().map(route -> route.replaceFirst("\\[.*", "")).collect(Collectors.toSet()));
-        assertEquals(documented, new TradingRoutes(null, null).routes().stream()
+        assertEquals(documented, new TradingRoutes(null, null, null).routes().stream()
             .map(route -> route.method().name() + route.path() + route.parameters() + (route.needed() == null))
             .collect(Collectors.toCollection(TreeSet::new)));
     }

@@ -310,7 +310,7 @@ class TradingRoutesTest
                     .forEach(field -> requests.add(parts[0] + good.deepCopy().put(field.getName(), poison)));
             }
             final String encoded = URLEncoder.encode(poison, StandardCharsets.UTF_8);
-            new TradingRoutes(null, null).routes().forEach(route -> route.parameters().forEach(
+            new TradingRoutes(null, null, null).routes().forEach(route -> route.parameters().forEach(
                 name -> requests.add(route.method().name() + " " + route.path().replace("{kind}", "statement") + "?" +
                     name + "=" + encoded)));
             requests.addAll(List.of("DELETE /v1/order/" + encoded, "DELETE /v1/keys/" + encoded));
@@ -445,7 +445,7 @@ class TradingRoutesTest
     {
         final SigningClient brief = newKey("`rights`:`READ`,`expireTime`:`" + Instant.now().plusSeconds(3) + "`");
         final SigningClient viewer = newKey("`rights`:`READ`");
-        for (final Route route : new TradingRoutes(null, null).routes())
+        for (final Route route : new TradingRoutes(null, null, null).routes())
         {
             final String request = route.method().name() + " " + route.path().replaceFirst("\\{\\w+}", "1");
             assertEquals(!request.startsWith("GET") || route.role() != Role.TRADER,

@@ -86,6 +86,6 @@ class LapsedKeyTest
         final WebServer.Settings settings = new WebServer.Settings();
         settings.keyFetch = (id, ifUnknown) -> failedFuture(new ApiException(503, "NOT_READY", Keys.LAPSED));
         return new WebServer(settings, id -> key, requests ->
-            List.of(new BinanceDialect(service, requests, null, null), new TradingRoutes(service, requests)));
+            List.of(new BinanceDialect(service, requests, null, null), new TradingRoutes(service, requests, null)));
     }
 }
