@@ -159,8 +159,8 @@ public enum Feature
     OWN_DAYS(22),
     /** No order trades for more than MAX_ORDER_NOTIONAL, at whatever prices. */
     ORDER_CAPS(22),
-    /** A stop counts against limits at its stop price, and no later limit takes that room. */
-    STOP_ROOM(22),
+    /** A stop counts against limits at its stop price, and no later limit takes that worth from it. */
+    GUARANTEED_STOPS(22),
     /** A stop without a limit that pauses trading takes part in the pause's auction. */
     STOPS_IN_PAUSES(22),
     /** A replaced stop loses its turn among the stops, as a replaced order loses its place in the book. */

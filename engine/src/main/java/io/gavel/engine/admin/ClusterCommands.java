@@ -69,7 +69,7 @@ final class ClusterCommands
             {
                 ClOrdIdDays.beginNoting(venue);
             }
-            if (Feature.STOP_ROOM.behaviour() == next)
+            if (Feature.GUARANTEED_STOPS.behaviour() == next)
             {
                 openOrders.countWaitingStops();
             }

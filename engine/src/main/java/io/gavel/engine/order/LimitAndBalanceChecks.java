@@ -239,7 +239,7 @@ final class LimitAndBalanceChecks
         if (!candidate.lowersRisk)
         {
             final long exitTicks =
-                venue.behaviour().has(Feature.STOP_ROOM) ? exitReserve.countedTicks : exitReserve.limitTicks;
+                venue.behaviour().has(Feature.GUARANTEED_STOPS) ? exitReserve.countedTicks : exitReserve.limitTicks;
             final long exitMinor = candidate.instrument.notionalMinor(exitTicks, lots);
             final RejectReason ofLimits = risk.checkLimitsWithExit(rows, lots, exitMinor, addedLots, bothMinor);
             if (NONE != ofLimits)

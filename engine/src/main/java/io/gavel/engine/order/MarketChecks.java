@@ -79,7 +79,7 @@ final class MarketChecks
     // A stop whose price is reached already trades near the last price, so it counts at that if it is higher.
     private void countStop(final Candidate candidate, final boolean awaitsRise)
     {
-        if (0 != candidate.stopTicks && venue.behaviour().has(Feature.STOP_ROOM))
+        if (0 != candidate.stopTicks && venue.behaviour().has(Feature.GUARANTEED_STOPS))
         {
             candidate.countedStopTicks =
                 Math.max(candidate.stopTicks, awaitsRise ? candidate.instrument.trading().lastTicks : 0);

@@ -58,7 +58,7 @@ public final class Allowance
     /** Lets the order trade the worth that it was guaranteed when it was accepted, whatever the limits are by now. */
     public void keep(final long guaranteedMinor)
     {
-        if (guaranteedMinor > 0 && venue.behaviour().has(Feature.STOP_ROOM))
+        if (guaranteedMinor > 0 && venue.behaviour().has(Feature.GUARANTEED_STOPS))
         {
             leftMinor = Math.max(leftMinor, guaranteedMinor);
         }
