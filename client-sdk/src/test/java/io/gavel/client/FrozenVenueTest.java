@@ -204,7 +204,8 @@ class FrozenVenueTest
 
                 assertEquals(
                     before.add(BigDecimal.valueOf(7)), get(alice.account(ALICE_ACCOUNT)).balance("MOVED").balance());
-                assertEquals(Map.of(), courier.problems());
+                // It has met the old rules, as under ./gavel up.
+                await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertEquals(Map.of(), courier.problems()));
             }
             second.stopAll();
             assertEquals(List.of(), LogAudit.runOn(List.of(second.dataDir(0)), ReadingProgress.NONE).faults());
