@@ -2,13 +2,11 @@ package io.gavel.benchmarks;
 
 import io.gavel.benchmarks.load.ChainedLoad;
 import io.gavel.benchmarks.load.LoadLoop;
-import io.gavel.benchmarks.load.StepStats;
 import io.gavel.benchmarks.load.Wires;
 import io.gavel.client.CommandFuture;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.NewOrder;
-import io.gavel.client.ReplaceOrder;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Progress;
 import io.gavel.schema.ExecType;
@@ -25,9 +23,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The trader of a {@link TraderVenue}. Each of its orders is placed, replaced where that is wanted, and cancelled, one
- * command after the answer to the last. Every answer is checked. A lock guards all state: nearly all happens on the
- * client's thread, but the first answers may come while the first orders are still being sent.
+ * The trader of a {@link TraderVenue}. Each of its orders is placed, and cancelled once it is answered. Every answer is
+ * checked. A lock guards all state: nearly all happens on the client's thread, but the first answers may come while the
+ * first orders are still being sent.
  */
 public final class TraderLoad extends ChainedLoad implements AutoCloseable
 {
@@ -36,7 +34,6 @@ public final class TraderLoad extends ChainedLoad implements AutoCloseable
     private final String symbol;
     private final long accountId;
     private final int window;
-    private final boolean withReplaces;
     private final Set<Long> openIds = new HashSet<>();
     private final GavelClient client;
     // The reports that the listener was given, less the answers that were not made from short records.
@@ -67,27 +64,25 @@ public final class TraderLoad extends ChainedLoad implements AutoCloseable
      * @param context what is special about the connection.
      * @param window  orders under way at most, &gt; 0.
      */
-    public TraderLoad(
-        final TraderVenue venue, final GavelClient.Context context, final int window, final boolean withReplaces)
+    public TraderLoad(final TraderVenue venue, final GavelClient.Context context, final int window)
     {
-        this(venue::connect, context, TraderVenue.SYMBOL, venue.accountId(), window, withReplaces);
+        this(venue::connect, context, TraderVenue.SYMBOL, venue.accountId(), window);
     }
 
-    /** The same without replaces, at any venue where nobody sells this symbol. */
+    /** The same at any venue where nobody sells this symbol. */
     public TraderLoad(final Function<GavelClient.Context, GavelClient> logon, final String symbol, final long accountId,
         final int window)
     {
-        this(logon, new GavelClient.Context(), symbol, accountId, window, false);
+        this(logon, new GavelClient.Context(), symbol, accountId, window);
     }
 
     private TraderLoad(
         final Function<GavelClient.Context, GavelClient> logon, final GavelClient.Context context, final String symbol,
-        final long accountId, final int window, final boolean withReplaces)
+        final long accountId, final int window)
     {
         this.symbol = symbol;
         this.accountId = accountId;
         this.window = window;
-        this.withReplaces = withReplaces;
         client = logon.apply(context.executionListener(this::onExecution));
     }
 
@@ -99,23 +94,16 @@ public final class TraderLoad extends ChainedLoad implements AutoCloseable
     /** Runs a closed loop for a time. */
     public Run closed(final int seconds, final String step, final Progress progress)
     {
-        return run(Long.MAX_VALUE, step, progress, loop -> loop.closed(window, Duration.ofSeconds(seconds)));
+        return run(Long.MAX_VALUE, step, progress, Duration.ofSeconds(seconds));
     }
 
     /** Runs a closed loop for a number of commands. What is open after those is cancelled unmeasured. */
     public Run count(final long commands, final String step, final Progress progress)
     {
-        return run(commands, step, progress, loop -> loop.closed(window, Duration.ofHours(1)));
+        return run(commands, step, progress, Duration.ofHours(1));
     }
 
-    /** Places orders at a rate. */
-    public Run open(final int ordersPerSecond, final int seconds, final String step, final Progress progress)
-    {
-        return run(Long.MAX_VALUE, step, progress, loop -> loop.open(ordersPerSecond, seconds));
-    }
-
-    private Run run(
-        final long commands, final String step, final Progress progress, final Function<LoadLoop, StepStats> manner)
+    private Run run(final long commands, final String step, final Progress progress, final Duration time)
     {
         final LoadLoop loop = new LoadLoop(this, step, progress);
         orders = 0;
@@ -124,7 +112,7 @@ public final class TraderLoad extends ChainedLoad implements AutoCloseable
         try
         {
             final long startNs = System.nanoTime();
-            final Histogram latencyNs = manner.apply(loop).latencyNs();
+            final Histogram latencyNs = loop.closed(window, time).latencyNs();
             Wires.expect(0 == surplusReports, "no more reports than answers", surplusReports + " more");
             return new Run(orders, firstNs - startNs, lastAnswerNs - startNs, latencyNs);
         }
@@ -170,23 +158,11 @@ public final class TraderLoad extends ChainedLoad implements AutoCloseable
             {
                 fail("order " + report.orderId() + " has the id of an open one");
             }
-            else if (withReplaces && commandsLeft > 0)
-            {
-                replace(slot, report);
-            }
             else
             {
                 cancel(slot, report);
             }
         });
-    }
-
-    private void replace(final int slot, final ExecutionReport placed)
-    {
-        final String clOrdId = client.nextClOrdId();
-        final ReplaceOrder replace = ReplaceOrder.of(placed.orderId()).symbol(symbol).clOrdId(clOrdId)
-            .price(price(slot + 1)).quantity(1);
-        send(() -> client.replaceOrder(replace), ExecType.REPLACED, clOrdId, report -> cancel(slot, report));
     }
 
     private void cancel(final int slot, final ExecutionReport open)

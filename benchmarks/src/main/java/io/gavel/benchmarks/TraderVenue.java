@@ -35,7 +35,6 @@ public final class TraderVenue implements AutoCloseable
 
     private final String step;
     private final LocalVenue venue;
-    private final long startMs;
     private final GavelClient operator;
     private final long accountId;
 
@@ -43,9 +42,7 @@ public final class TraderVenue implements AutoCloseable
     public TraderVenue(final VenueContext context, final String step) throws IOException, InterruptedException
     {
         this.step = step;
-        final long startNs = System.nanoTime();
         venue = LocalVenue.start(context.startTimeout(START_BOUND));
-        startMs = (System.nanoTime() - startNs) / 1_000_000;
         try
         {
             operator = venue.connectOperator();
@@ -68,21 +65,9 @@ public final class TraderVenue implements AutoCloseable
             context.members(venue.members().toString()).participant(NAME).password(PASSWORD).connectTimeout(BOUND));
     }
 
-    /** From starting the processes until they had a leader. */
-    public long startMs()
-    {
-        return startMs;
-    }
-
     public LocalVenue processes()
     {
         return venue;
-    }
-
-    /** Has the venue forget the client order ids, of which a day has room for only so many. */
-    public void beginDay() throws InterruptedException
-    {
-        done(operator.operator().because("benchmark").closeDay());
     }
 
     public long accountId()

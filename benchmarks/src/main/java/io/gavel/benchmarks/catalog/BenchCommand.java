@@ -7,8 +7,6 @@ import io.gavel.benchmarks.cluster.ClusterCommand;
 import io.gavel.benchmarks.cluster.DayCommand;
 import io.gavel.benchmarks.durability.DurabilityCommand;
 import io.gavel.benchmarks.engine.EngineCommand;
-import io.gavel.benchmarks.engine.GrowthCommand;
-import io.gavel.benchmarks.engine.StopsCommand;
 import io.gavel.benchmarks.failover.FailoverCommand;
 import io.gavel.benchmarks.fanout.FanoutCommand;
 import io.gavel.benchmarks.feeds.FeedsCommand;
@@ -17,7 +15,6 @@ import io.gavel.benchmarks.idle.IdleCommand;
 import io.gavel.benchmarks.ipc.IpcCommand;
 import io.gavel.benchmarks.itch.ItchCommand;
 import io.gavel.benchmarks.maker.MakerBenchmark;
-import io.gavel.benchmarks.observed.ObservedCommand;
 import io.gavel.benchmarks.recovery.RecoveryCommand;
 import io.gavel.benchmarks.reports.ReportsCommand;
 import io.gavel.benchmarks.rest.RestCommand;
@@ -25,7 +22,6 @@ import io.gavel.benchmarks.restart.GatewayRestartCommand;
 import io.gavel.benchmarks.shards.ShardsCommand;
 import io.gavel.benchmarks.venue.CustomersCommand;
 import io.gavel.benchmarks.venue.WholeVenueCommand;
-import io.gavel.benchmarks.warmup.WarmUpCommand;
 import io.gavel.ops.cli.CommandGroup;
 import picocli.CommandLine.Command;
 
@@ -33,12 +29,10 @@ import picocli.CommandLine.Command;
 @Command(name = "bench",
     description = "Run a benchmark, which measures the exchange and checks that its answers are right.",
     subcommands = {AlertsCommand.class, AllCommand.class, BrokerCommand.class, ClusterCommand.class,
-        CustomersCommand.class, DayCommand.class,
-        DurabilityCommand.class, EngineCommand.class, FeedsCommand.class,
-        FailoverCommand.class, FanoutCommand.class, FixCommand.class, GatewayRestartCommand.class, GrowthCommand.class,
-        IdleCommand.class, IpcCommand.class, ItchCommand.class, MakerBenchmark.class, ObservedCommand.class,
-        RecoveryCommand.class, ReportsCommand.class, RestCommand.class, ShardsCommand.class, StopsCommand.class,
-        WarmUpCommand.class, WholeVenueCommand.class})
+        CustomersCommand.class, DayCommand.class, DurabilityCommand.class, EngineCommand.class, FeedsCommand.class,
+        FailoverCommand.class, FanoutCommand.class, FixCommand.class, GatewayRestartCommand.class, IdleCommand.class,
+        IpcCommand.class, ItchCommand.class, MakerBenchmark.class, RecoveryCommand.class, ReportsCommand.class,
+        RestCommand.class, ShardsCommand.class, WholeVenueCommand.class})
 public final class BenchCommand extends CommandGroup
 {
 }

@@ -143,7 +143,7 @@ public final class DurabilityCommand extends Benchmark
         try (TraderVenue venue = new TraderVenue(Venues.inPageCache().withGateway(false).directoryIn(directory)
             .nodeProperty(NodeSetting.DURABILITY.key(), setting.text()), step);
             TraderLoad trader =
-                new TraderLoad(venue, new GavelClient.Context().connectionListener(disconnects), window, false))
+                new TraderLoad(venue, new GavelClient.Context().connectionListener(disconnects), window))
         {
             final long term = venue.newestTerm();
             if (warmUp > 0)

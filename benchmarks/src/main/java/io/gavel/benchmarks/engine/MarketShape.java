@@ -37,9 +37,7 @@ record MarketShape(String name, Kind kind, int symbols, int openOrders, int span
         /** Five thousand books of two hundred orders. */
         THOUSANDS_OF_SYMBOLS("5000-symbols"),
         /** What a file has. */
-        FILE("file"),
-        /** One of those that tell how cost grows. */
-        GROWTH("growth");
+        FILE("file");
 
         private final String text;
 

@@ -62,7 +62,7 @@ public final class IdleCommand extends Benchmark
         final VenueContext context = Venues.inPageCache();
         nodeProperties.forEach(context::nodeProperty);
         try (TraderVenue venue = new TraderVenue(context, "idle");
-            TraderLoad trader = new TraderLoad(venue, new GavelClient.Context(), 1, false))
+            TraderLoad trader = new TraderLoad(venue, new GavelClient.Context(), 1))
         {
             trader.closed(warmUp, "warming up", progress);
             final List<Round> all = new ArrayList<>();

@@ -92,7 +92,7 @@ public final class IpcCommand extends Benchmark
     {
         final boolean isIpc = directory != null;
         final GavelClient.Context context = new GavelClient.Context().idleMode(spins ? IdleMode.SPIN : IdleMode.YIELD);
-        try (TraderLoad trader = new TraderLoad(venue, isIpc ? context.ipcDirectories(directory) : context, 1, false))
+        try (TraderLoad trader = new TraderLoad(venue, isIpc ? context.ipcDirectories(directory) : context, 1))
         {
             final GavelClient client = trader.client();
             new Patience(MOVE_BOUND, 1).await(() -> client.isOverIpc() == isIpc,

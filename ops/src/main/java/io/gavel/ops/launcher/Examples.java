@@ -282,8 +282,6 @@ public final class Examples
         bench fanout --clients 1000 --seconds 30
         bench feeds
         bench gateway-restart --events 10000000
-        bench growth
-        bench observed --rounds 30
         bench recovery --orders 100000
         bench fix
         bench fix --sessions 5 --warm-up 20
@@ -292,10 +290,8 @@ public final class Examples
         bench rest --traders 100 --warm-up 20
         bench shards
         bench shards --shards 1,2 --nodes 3
-        bench stops
         bench venue
         bench venue --rate 10000 --seconds 60 --flat-out 10
-        bench warmup
         bench idle --rounds 1
         bench ipc
         bench itch
