@@ -8,6 +8,7 @@ import io.gavel.gateway.itch.ItchSettings;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.cli.Reason;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.launcher.Tasks;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -22,8 +23,11 @@ import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -54,14 +58,16 @@ class ReferencePagesTest
             [The command line](../operating/command-line.md) says how a command finds the venue that it acts on.
             """);
         table("command", "what it does");
-        gavel.getSubcommands().forEach((name, command) ->
+        final Map<String, CommandLine> commands = new TreeMap<>(Comparator.comparingInt(Tasks.names()::indexOf));
+        commands.putAll(gavel.getSubcommands());
+        commands.forEach((name, command) ->
             row("[`" + name + "`](#gavel-" + name + ")", command.getCommandSpec().usageMessage().description()[0]));
         page.append("\n## Venue options\n");
         final CommandSpec halt = gavel.getSubcommands().get("halt").getCommandSpec();
         arguments(optionsOf(VenueOptions.class, halt));
         page.append("\n## The reason\n");
         arguments(optionsOf(Reason.class, halt));
-        gavel.getSubcommands().forEach((name, command) -> command("gavel " + name, command.getCommandSpec()));
+        commands.forEach((name, command) -> command("gavel " + name, command.getCommandSpec()));
         page.append("\n## Drills\n");
         table("drill", "what it does");
         DrillCatalog.all().forEach(drill -> row(code(drill.name()), drill.description()));

@@ -7,6 +7,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The commands by what a person wants to do, as {@code --help} lists them. Every command is in one group. */
 public final class Tasks
@@ -37,6 +38,12 @@ public final class Tasks
     {
         gavel.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
         gavel.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Tasks::list);
+    }
+
+    /** The names of all commands, in the order of the help. */
+    public static List<String> names()
+    {
+        return GROUPS.lines().flatMap(group -> Stream.of(group.split(": ")[1].split(" "))).toList();
     }
 
     private static String list(final Help help)
