@@ -2,7 +2,6 @@ package io.gavel.client;
 
 import io.gavel.client.journal.SessionJournal;
 import io.gavel.cluster.NodeBuild;
-import io.gavel.engine.id.Restores;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.OrderCancelRequestEncoder;
 import io.gavel.schema.RejectReason;
