@@ -93,7 +93,7 @@ public enum Kind
     /** As people write it. */
     public String label()
     {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** What its {@link Query} may have. */

@@ -9,12 +9,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
 /** The manual's list of reject reasons is made from the schema. {@code -Ddocs.write} writes it anew. */
+@Tag("docs")
 class RejectsPageTest
 {
     private static final Path PAGE = Path.of("../docs/reference/rejects.md");
