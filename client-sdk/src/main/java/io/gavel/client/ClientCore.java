@@ -516,14 +516,20 @@ final class ClientCore implements ShardCore
     /** Has the venue reject a command if another asset has taken this one's symbol. The asset may be null. */
     <E extends MessageEncoderFlyweight> E about(final Asset asset, final E command)
     {
-        return asset == null ? command :
+        return asset == null || !knowsClaims() ? command :
             Message.claim(command, Symbols.ASSET_MARK, asset.assetId(), asset.symbol());
     }
 
     <E extends MessageEncoderFlyweight> E about(final Listing instrument, final E command)
     {
-        return instrument == null ? command :
+        return instrument == null || !knowsClaims() ? command :
             Message.claim(command, Symbols.INSTRUMENT_MARK, instrument.instrumentId(), instrument.symbol());
+    }
+
+    // A halt has to work in the middle of an upgrade too.
+    private boolean knowsClaims()
+    {
+        return !Feature.mustActivate(session.behaviourVersion());
     }
 
     /** What an open order trades; null where this client has not seen it. */
