@@ -8,6 +8,7 @@ import io.gavel.client.LedgerDesk;
 import io.gavel.client.NewOrder;
 import io.gavel.client.OpenOrder;
 import io.gavel.cluster.GavelNode;
+import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.gateway.Gateway;
@@ -80,6 +81,10 @@ class UpgradedVenueTest
             GavelClient bob = GavelClient.connect(
                 logon("bob").connectionId(3).lastReportSeq(0).executionListener(reportsOfBob::add)))
         {
+            for (int next = operator.behaviourVersion() + 1; next <= NodeBuild.newestBehaviour(); next++)
+            {
+                VenueOptions.done(operator.operator().activateBehaviour(next, next));
+            }
             assertRequestsAreNotDoneAgain(operator.operator().ledger());
             assertAccounts("final", operator);
             assertMarketData("final", operator, gateway);

@@ -8,6 +8,8 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.remote.VenueFile;
 import io.gavel.text.TextFile;
+import io.gavel.venue.ArchiveCredentials;
+import io.gavel.venue.ScramSha256;
 
 import java.io.File;
 import java.io.IOException;
@@ -17,6 +19,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 
@@ -118,9 +122,21 @@ final class OldDirectory
             {
                 properties.computeIfPresent(key, (same, value) -> moved(file.getValue(), key, to).toString());
             }
+            if (properties.containsKey(GatewayContext.DATA_DIR))
+            {
+                followerKey().ifPresent(key -> properties.setProperty(GatewayContext.FOLLOWER_KEY, key));
+            }
             VenueFile.store(
                 properties, staged.resolve(file.getKey().getFileName()), "Carried over from " + file.getKey());
         }
+    }
+
+    /** The old gateway needed none. Empty where no node's configuration is here. */
+    private Optional<String> followerKey()
+    {
+        return configurations.values().stream().map(each -> each.getProperty(NodeSetting.OPERATOR_VERIFIER.key()))
+            .filter(Objects::nonNull).findFirst()
+            .map(verifier -> ArchiveCredentials.followerKey(ScramSha256.Verifier.parse(verifier.strip())));
     }
 
     /** Shell lines that start the new venue. */
