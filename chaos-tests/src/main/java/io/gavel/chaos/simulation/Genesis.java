@@ -1,6 +1,5 @@
 package io.gavel.chaos.simulation;
 
-import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.shard.Commands;
 import io.gavel.schema.*;
 import io.gavel.venue.SchemaVersion;
@@ -76,10 +75,7 @@ final class Genesis
         {
             fund(account);
         }
-        if (behaviour >= Behaviour.TENTH)
-        {
-            offerFunding();
-        }
+        offerFunding();
         entries.add(new LogEntry(LogEntry.Kind.SESSION_CLOSE, 0, timestampNs, sessionId, 0));
         return entries;
     }

@@ -1,7 +1,7 @@
 package io.gavel.chaos.simulation;
 
 import io.gavel.cluster.NodeBuild;
-import io.gavel.engine.rule.Behaviour;
+import io.gavel.venue.Feature;
 
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
@@ -24,11 +24,11 @@ final class Scene
         this.sabotage = sabotage;
         random = new SplittableRandom(seed);
         rates = new FaultRates(random);
-        behaviour = 0 == seed % 2 ? NodeBuild.newestBehaviour() : Behaviour.FIRST;
+        behaviour = 0 == seed % 2 ? NodeBuild.newestBehaviour() : Feature.LAST_RELEASED;
         trace.clock(time);
     }
 
-    /** The rules of the venue: the newest with an even seed, and else the first. */
+    /** The rules of the venue: the newest with an even seed, and else the last release's. */
     int behaviour()
     {
         return behaviour;

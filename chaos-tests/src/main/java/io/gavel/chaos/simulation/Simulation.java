@@ -1,6 +1,5 @@
 package io.gavel.chaos.simulation;
 
-import io.gavel.engine.rule.Behaviour;
 
 import static io.gavel.chaos.simulation.SimulationFailure.require;
 
@@ -166,10 +165,7 @@ public final class Simulation
             load(trader::act, 1);
         }
         load(operator::act, 4);
-        if (scene.behaviour() >= Behaviour.TENTH)
-        {
-            load(new PaymentLoad(scene, brokers, auditor)::act, 1);
-        }
+        load(new PaymentLoad(scene, brokers, auditor)::act, 1);
         runUntil(scene.delayNs(FAULTS_MIN_NS, FAULTS_MAX_NS));
         liveness();
         progress();

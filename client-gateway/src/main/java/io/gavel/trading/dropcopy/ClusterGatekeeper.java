@@ -134,7 +134,7 @@ final class ClusterGatekeeper implements Gatekeeper
             ask(session, self.encodedLength());
             if (null == reader)
             {
-                throw new LogonRefusedException("the venue does not say who you are: it is of an older version");
+                throw new LogonRefusedException("the venue does not say who you are: try again later");
             }
             return reader;
         }

@@ -56,7 +56,7 @@ class BlocksTest
                 assertTrue(Blocks.read(sql, id, listener));
             }
             assertEquals(written, read);
-            assertEquals(List.of(false, true, true),
+            assertEquals(List.of(true, true),
                 sql.list(row -> row.getInt(1) < 0, "SELECT length FROM report_blocks ORDER BY id"), "which are packed");
         }
     }
