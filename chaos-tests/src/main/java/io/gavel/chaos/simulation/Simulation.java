@@ -1,6 +1,5 @@
 package io.gavel.chaos.simulation;
 
-
 import static io.gavel.chaos.simulation.SimulationFailure.require;
 
 import java.io.PrintStream;
