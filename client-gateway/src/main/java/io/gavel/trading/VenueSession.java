@@ -7,6 +7,7 @@ import io.gavel.client.Identity;
 import io.gavel.client.Recovery;
 import io.gavel.client.ShardDesk;
 import io.gavel.client.VenueRestore;
+import io.gavel.client.VersionMismatchException;
 import io.gavel.events.EventSource;
 import io.gavel.events.MergedFeed;
 import io.gavel.events.ShardSources;
@@ -251,7 +252,8 @@ final class VenueSession implements AutoCloseable
         }
         catch (final CompletionException e)
         {
-            throw new GavelException("the venue does not answer: start again once it does", e.getCause());
+            throw e.getCause() instanceof VersionMismatchException unactivated ? unactivated :
+                new GavelException("the venue does not answer: start again once it does", e.getCause());
         }
     }
 
