@@ -43,6 +43,7 @@ public final class NewOrder
     private SelfTradeScope selfTradeScope = SelfTradeScope.NULL_VAL;
     private PostOnly postOnly = PostOnly.NULL_VAL;
     private long reusedOrderId;
+    private long lookedUpToNs = -1;
     long nextActionId;
     private boolean isAmountBeforeFee;
     private boolean areFundsRequired;
@@ -372,6 +373,18 @@ public final class NewOrder
     }
 
     /**
+     * For a gateway, which has looked for a first try of this order among all orders up to a log time. The venue
+     * rejects it as {@code DAY_JUST_ENDED} if a day's end has just freed the id of a later one. Needs behaviour 23.
+     *
+     * @param timeNs 0 where the gateway has not looked.
+     */
+    public NewOrder repeatsNoneUpTo(final long timeNs)
+    {
+        lookedUpToNs = Math.max(0, timeNs);
+        return this;
+    }
+
+    /**
      * Has the order rejected as {@code CORPORATE_ACTION_MISSED} where one of its assets has had a split, a dividend or
      * a change of symbol with a greater id, or has taken a symbol that such an action freed. Actions from before
      * behaviour 8 do not count.
@@ -440,6 +453,10 @@ public final class NewOrder
         else if (isPlain())
         {
             Message.endFields(order, NewOrderSingleEncoder.stopPriceTicksEncodingOffset());
+        }
+        if (lookedUpToNs >= 0)
+        {
+            Message.claimLook(order, lookedUpToNs);
         }
         return order.clOrdId(clOrdId.isEmpty() ? clOrdIds.get() : clOrdId);
     }

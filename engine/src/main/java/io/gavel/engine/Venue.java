@@ -16,6 +16,7 @@ import io.gavel.engine.instrument.Instruments;
 import io.gavel.engine.market.Markets;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.order.OtherClusters;
+import io.gavel.engine.participant.FreedIds;
 import io.gavel.engine.participant.Participants;
 import io.gavel.engine.risk.AfterRestore;
 import io.gavel.engine.risk.Exposures;
@@ -45,6 +46,7 @@ public final class Venue
     private final OrderPool pool = new OrderPool(Limits.ORDERS_MAX);
     private final Instruments instruments;
     private final Participants participants = new Participants();
+    private final FreedIds freedIds = new FreedIds();
     private final Accounts accounts = new Accounts(assets.ids(), participants.ids());
     private final Orders orders = new Orders(participants.ids());
     private final Sessions sessions = new Sessions();
@@ -425,9 +427,15 @@ public final class Venue
         afterClOrdIdsFreed();
     }
 
+    public FreedIds freedIds()
+    {
+        return freedIds;
+    }
+
     /** A new day has freed some or all client order ids. */
     public void afterClOrdIdsFreed()
     {
+        freedIds.onFreed();
         ConnectionRoom.narrowIdle(this);
         capacity().recount(this);
     }

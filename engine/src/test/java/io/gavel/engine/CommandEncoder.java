@@ -37,7 +37,9 @@ import io.gavel.schema.TakeSnapshotEncoder;
 import io.gavel.schema.TimeInForce;
 import io.gavel.schema.TradingStateQueryEncoder;
 import io.gavel.venue.OrderParties;
+import io.gavel.venue.Retries;
 import io.gavel.venue.SchemaVersion;
+import io.gavel.venue.Symbols;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
@@ -129,6 +131,15 @@ public final class CommandEncoder
     private Conditions given()
     {
         return null == conditions ? Conditions.NONE : conditions;
+    }
+
+    /** Puts the claim behind an order that it repeats none up to a time, and gives the new length. */
+    int withLook(final int length, final long lookedUpToNs)
+    {
+        buffer.setMemory(length, Symbols.CLAIM_LENGTH, (byte)0);
+        buffer.putInt(length, Retries.LOOKED_MARK, ByteOrder.LITTLE_ENDIAN);
+        buffer.putLong(length + Retries.LOOKED_TIME_OFFSET, lookedUpToNs, ByteOrder.LITTLE_ENDIAN);
+        return length + Symbols.CLAIM_LENGTH;
     }
 
     /** Puts the deadline behind a command, and gives the new length. */

@@ -316,7 +316,9 @@ public final class GoldenScript implements EngineOutput
         length = length < 0 ? query(word, named) : length;
         if (length < 0)
         {
-            length = encoder.withDeadline(command(word, plain, named, seq));
+            final int end = command(word, plain, named, seq);
+            length = encoder.withDeadline(
+                named.containsKey("looked") ? encoder.withLook(end, number(named, "looked", 0)) : end);
             if (!"resume".equals(word) && seq == expected && !named.containsKey("keep"))
             {
                 nextClientSeq.put(session, seq + 1);

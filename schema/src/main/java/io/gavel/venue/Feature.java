@@ -199,6 +199,8 @@ public enum Feature
     QUIET_SET_UP(23),
     /** Worth limits, debts and malformed parties have reject reasons of their own. */
     TRUE_REASONS(23),
+    /** A gateway's order is handed back where a day's end has just freed the id of what may be its first try. */
+    RETRIES_OVER_DAY_END(23),
     /** A repeated identity check does not undo a later decision. */
     REMEMBERED_CHECKS(12);
 

@@ -11,6 +11,9 @@
  message and before a participantId. After that time the command is rejected as DEADLINE_PASSED.
  Under behaviour 15 up to two claims may precede the deadline: "SYAS" (asset) or "SYIN" (instrument), an int32 id, and
  the 16 bytes of its symbol. The command is rejected as INSTRUMENT_CHANGED if that symbol has gone to another.
+ From version 24 on one of them may be "LOOK", four zeros, a log time as an int64, and eight zeros. It says that a new order
+ repeats none up to that time. The order is rejected as DAY_JUST_ENDED if a day's end has freed the id of a later order,
+ and that order is less than two minutes old.
 
  From version 10 on a command may end with the byte 1. It says that its sender has gathered what funds there are, so the
  command is never answered by NEEDS_FUNDS. The messages with ids from 32 to 46 are those of shards. Like queries they have no

@@ -26,6 +26,8 @@
         <field name="malformedCount" id="4" type="int64" description="messages that could not be decoded"/>
         <field name="slotCount" id="5" type="int32" description="order slots that were ever used"/>
         <field name="venueId" id="6" type="int64" sinceVersion="5" description="0 before behaviour 4"/>
+        <field name="idUsedNs" id="7" type="int64" sinceVersion="24" description="when a client order id was last used"/>
+        <field name="freedIdUsedNs" id="8" type="int64" sinceVersion="24" description="the same before the last day&apos;s end"/>
     </sbe:message>
 
     <sbe:message name="SnapshotAsset" id="3" description="By ascending id">

@@ -349,6 +349,7 @@
         <validValue name="PARTICIPANT_DISABLED" description="The participant is disabled, so it can't get a new API key.">119</validValue>
         <validValue name="LAST_OPERATOR" description="The command would leave no operator who is enabled, is not stopped by a kill switch, and can log on without a console. Or second factors are to be demanded of staff, but the venue has no emergency logon or no console.">120</validValue>
         <validValue name="DEADLINE_PASSED" description="The command reached the venue's log after its deadline.">121</validValue>
+        <validValue name="DAY_JUST_ENDED" description="A day's end has just freed the client order ids, so the venue can't tell whether the order is a retry. The client gateway then looks for a first try, and sends the order again if there is none.">171</validValue>
         <validValue name="ORDER_MISMATCH" description="The cancel also gives details of its order, such as the account, the instrument or the side, and the order has different ones.">122</validValue>
         <validValue name="DISK_FULL" description="The leader's disk is nearly full. You can still cancel orders, and lower their quantity.">123</validValue>
         <validValue name="INVALID_CAPACITY" description="The new capacity is more than the leader's heap can hold, or less than the venue's state already needs.">124</validValue>

@@ -47,7 +47,7 @@ class FrozenMessagesTest
         "WITHDRAWAL_DAY_LIMIT", "CUSTODIAN_DAY_LIMIT", "UNKNOWN_PAYMENT", "WRONG_PAYMENT_STATUS", "NOT_RECONCILED",
         "DEPOSIT_BEFORE_SPLIT", "INVALID_FEE_TIERS",
         "INVALID_PARTIES", "PARTIES_REQUIRED", "INVALID_LEI", "THROTTLED", "DAY_WORTH_LIMIT", "OPEN_WORTH_LIMIT",
-        "TRADER_IN_DEBT");
+        "TRADER_IN_DEBT", "DAY_JUST_ENDED");
     private static final Path FOLDER = Path.of("src/test/resources/frozen/v1");
     private static final int LATER_BYTES = 8;
     private static final int NEWEST = NewOrderSingleEncoder.SCHEMA_VERSION;

@@ -4,7 +4,7 @@ import io.gavel.chaos.load.ReceivedReport;
 import io.gavel.schema.CommandsThrottledDecoder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
-import io.gavel.schema.RejectReason;
+import io.gavel.venue.Retries;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,8 +69,8 @@ final class AnswerLog
     {
         final Connection connection = new Connection(event.senderId(), event.connectionId());
         onSequences(connection, event.eventSeq(), event.clientSeq(), event.reportSeq());
-        // Nobody is told of it: the command is sent again, with funds.
-        if (event.rejectReason() == RejectReason.NEEDS_FUNDS)
+        // Nobody is told of it: the command is sent again.
+        if (Retries.isSentAgain(event.rejectReasonRaw()))
         {
             return;
         }

@@ -216,6 +216,7 @@ public final class Errors
                 new ApiException(409, reason.name(), "another order has this id: take a new one for each order");
             case DEADLINE_PASSED ->
                 unavailable(reason.name(), "it came after its deadline, and was not done: send it with a new one");
+            case DAY_JUST_ENDED -> unavailable(reason.name(), "the day has just ended: send the same order again");
             case CLIENT_SEQ_TOO_OLD -> ofVenue(new TimeoutException());
             case UNKNOWN_ACCOUNT, ACCOUNT_NOT_OWNED ->
                 new ApiException(404, "UNKNOWN_ACCOUNT", "no such account: GET /v1/accounts lists yours");

@@ -14,6 +14,7 @@ import io.gavel.client.ShardStatus;
 import io.gavel.client.query.Futures;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Listing;
 
 import java.time.Clock;
@@ -84,6 +85,12 @@ public final class VenueLink
         shards = desk;
 
         return this;
+    }
+
+    /** Whether the venue has activated a rule. Shard 0 is the last to do so. */
+    public boolean has(final Feature feature)
+    {
+        return feature.isIn(client.behaviourVersion());
     }
 
     public boolean hasShards()

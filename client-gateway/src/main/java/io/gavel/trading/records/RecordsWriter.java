@@ -19,7 +19,6 @@ import io.gavel.schema.BalanceAdjustedDecoder;
 import io.gavel.schema.CloseDayDecoder;
 import io.gavel.schema.CommandReportDecoder;
 import io.gavel.schema.CorporateActionPaidDecoder;
-import io.gavel.schema.DayRollSetDecoder;
 import io.gavel.schema.DayRolledDecoder;
 import io.gavel.schema.DebtChangedDecoder;
 import io.gavel.schema.DestinationChangedDecoder;
@@ -47,6 +46,7 @@ import io.gavel.trading.groups.ParticipantSet;
 import io.gavel.trading.records.YoungOrders.OpenOrder;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
+import io.gavel.venue.Retries;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2LongHashMap;
@@ -189,7 +189,7 @@ final class RecordsWriter implements ProjectionWriter
         }
         if (ExecutionReportDecoder.TEMPLATE_ID == templateId &&
             (!participants.has(decoder.wrapAndApplyHeader(buffer, offset, header).participantId()) ||
-            RejectReason.NEEDS_FUNDS.value() == decoder.rejectReasonRaw()))
+            Retries.isSentAgain(decoder.rejectReasonRaw())))
         {
             skipReport();
         }
@@ -231,7 +231,7 @@ final class RecordsWriter implements ProjectionWriter
         }
     }
 
-    /** Of another group's report it reads only the fee. A command that needs funds comes again. */
+    /** Of another group's report it reads only the fee. Some rejected commands come again. */
     private void skipReport()
     {
         nextTerms = ExecutionBody.EMPTY;
@@ -303,8 +303,6 @@ final class RecordsWriter implements ProjectionWriter
         return new TypedEvents()
             .on(new AdminReportDecoder(), this::onAdminReport)
             .on(new DayRolledDecoder(), this::onRolled)
-            .on(new DayRollSetDecoder(),
-                set -> DayStarts.onRollSet(tables.now(), set.timeNs(), set.secondOfDay(), set.zone()))
             .on(new AccountAddedDecoder(), added -> holdings.onOwner(added.accountId(), added.participantId(), true))
             .on(new FeeAccountSetDecoder(), set -> holdings.onFeeAccount(set.accountId()))
             .on(new BalanceAdjustedDecoder(), this::onAdjusted)

@@ -6,6 +6,7 @@ import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.records.RecordsReader;
+import io.gavel.venue.Retries;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +20,13 @@ final class EarlierTries
     private final Lookups lookups;
     private final Records records;
     private final IdHolders holders;
-    private final DayChange dayChange;
+    private volatile Look lookAtDayEnd = Look.NONE;
+
+    /** All orders up to an event, which has this log time. */
+    record Look(long timeNs, long eventSeq)
+    {
+        static final Look NONE = new Look(0, 0);
+    }
 
     EarlierTries(final VenueLink link, final Lookups lookups, final Records records, final IdHolders holders)
     {
@@ -27,14 +34,26 @@ final class EarlierTries
         this.lookups = lookups;
         this.records = records;
         this.holders = holders;
-        dayChange = new DayChange(records);
+    }
+
+    /** Where a first try has to be looked for now. That is nowhere, except just after a day's end. */
+    Look look()
+    {
+        final Look last = lookAtDayEnd;
+        final boolean isRecent = link.logTimeNs(link.clock().instant()) - last.timeNs < Retries.AFTER_DAY_END_NS;
+        return isRecent ? last : Look.NONE;
+    }
+
+    /** The venue has handed an order back, as a day has ended since the gateway's last look. */
+    CompletableFuture<Look> onDayEnded()
+    {
+        return link.self().thenApply(now -> lookAtDayEnd = new Look(now.timeNs(), now.eventSeq()));
     }
 
     /** The same order, if it was accepted just now, and the day's end may have freed its id since. */
-    CompletableFuture<Optional<Placed>> ofEndedDay(final int participantId, final OrderRequest request)
+    CompletableFuture<Optional<Placed>> ofEndedDay(final int participantId, final OrderRequest request, final Look look)
     {
-        return dayChange.isNear(link.logTimeNs(link.clock().instant()))
-            .thenCompose(isNear -> isNear ? newest(participantId, request, 0) : completedFuture(Optional.empty()))
+        return look == Look.NONE ? completedFuture(Optional.empty()) : newest(participantId, request, look.eventSeq)
             .thenCompose(seen -> seen.isEmpty() ? completedFuture(seen) : recent(participantId, request));
     }
 
@@ -42,7 +61,7 @@ final class EarlierTries
     private CompletableFuture<Optional<Placed>> recent(final int participantId, final OrderRequest request)
     {
         return link.self().thenCompose(now -> newest(participantId, request, now.eventSeq()).thenApply(found ->
-            found.filter(first -> now.timeNs() - first.acceptance().timeNs() < DayChange.RETRY_NS)));
+            found.filter(first -> now.timeNs() - first.acceptance().timeNs() < Retries.AFTER_DAY_END_NS)));
     }
 
     // Who has cancelled an order knows that it was placed, so he means a new one.

@@ -18,7 +18,9 @@ import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.RecordsQuery;
 import io.gavel.trading.records.Updates;
+import io.gavel.trading.service.EarlierTries.Look;
 import io.gavel.venue.Asset;
+import io.gavel.venue.Feature;
 import io.gavel.venue.Listing;
 import io.gavel.venue.OrderParties;
 
@@ -53,6 +55,8 @@ public final class Trading
 
     // An embedded venue has executed a command by then, also where it holds the answer back.
     private static final Duration EMBEDDED_TURN_MAX = Duration.ofMillis(250);
+    // More than one, as each shard ends its day at a moment of its own.
+    private static final int HAND_BACKS_MAX = 3;
     // Every earlier deadline means the same.
     private static final Instant LONG_AGO = Instant.parse("2000-01-01T00:00:00Z");
 
@@ -65,6 +69,11 @@ public final class Trading
     private final IdHolders holders;
     private final ClOrdIds ids;
     private final EarlierTries tries;
+
+    /** An order's first try, or else what came of {@link Placing#send()}. */
+    private record Sent(Optional<Placed> firstTry, Optional<ExecutionReport> answer)
+    {
+    }
 
     public Trading(
         final VenueLink link, final Listings listings, final Lookups lookups, final Subscriptions subscriptions)
@@ -151,17 +160,39 @@ public final class Trading
         // It names what is missing before anything is looked up.
         request.toNewOrder();
         final Instant deadline = deadline(request.deadline);
-        final CompletableFuture<Optional<Placed>> earlier = tries.ofEndedDay(participantId, request);
-        final CompletableFuture<Placing> placing = earlier.thenCompose(_ -> prepare(participantId, request, deadline));
-        final CompletableFuture<Optional<ExecutionReport>> sent = placing
-            .thenCompose(prepared -> earlier.join().isPresent() ? completedFuture(Optional.empty()) : prepared.send());
-        return (placing.isDone() ? sent : link.underWay(participantId, sent))
-            .thenCompose(answer -> earlier.join().map(CompletableFuture::completedFuture)
-                .orElseGet(() -> placing.join().onAnswer(answer)))
+        final CompletableFuture<Placing> placing = prepare(participantId, request, deadline);
+        final CompletableFuture<Sent> sent = placing.thenCompose(order -> send(order, tries.look(), HAND_BACKS_MAX));
+        return link.underWay(participantId, sent)
+            .thenCompose(outcome -> outcome.firstTry.map(CompletableFuture::completedFuture)
+                .orElseGet(() -> placing.join().onAnswer(outcome.answer)))
             .exceptionallyCompose(failure -> mayHideFirstTry(request, Futures.cause(failure)) ?
                 tries.first(participantId, request, failure) : link.failed(failure, deadline))
             .thenCompose(placed ->
                 updates.near(participantId, placed.acceptance().eventSeq()).thenApply(near -> placed));
+    }
+
+    /** Sends an order, unless it repeats one whose id a day's end has just freed. */
+    private CompletableFuture<Sent> send(final Placing order, final Look look, final int handBacksLeft)
+    {
+        return tries.ofEndedDay(order.participantId(), order.request(), look).thenCompose(firstTry ->
+        {
+            if (firstTry.isPresent())
+            {
+                return completedFuture(new Sent(firstTry, Optional.empty()));
+            }
+            if (link.has(Feature.RETRIES_OVER_DAY_END))
+            {
+                order.target().order().repeatsNoneUpTo(look.timeNs());
+            }
+            return order.send().thenCompose(answer ->
+            {
+                final boolean isHandedBack =
+                    answer.filter(report -> report.rejectReason() == RejectReason.DAY_JUST_ENDED).isPresent();
+                return isHandedBack && handBacksLeft > 0 ?
+                    tries.onDayEnded().thenCompose(next -> send(order, next, handBacksLeft - 1)) :
+                    completedFuture(new Sent(Optional.empty(), answer));
+            });
+        });
     }
 
     private CompletableFuture<Placing> prepare(
@@ -169,7 +200,7 @@ public final class Trading
     {
         if (request.refusal != null)
         {
-            throw request.refusal;
+            return CompletableFuture.failedFuture(request.refusal);
         }
         return listings.find(request.symbol).thenCompose(instrument ->
             lookups.accountId(participantId, request.accountId).thenApply(id -> new Placing(link, lookups, ids,

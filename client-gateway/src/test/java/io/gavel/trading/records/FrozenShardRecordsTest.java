@@ -79,7 +79,7 @@ class FrozenShardRecordsTest
             new MergedPlace(List.of(new MergedPlace.Part(first, 0, 0), new MergedPlace.Part(second, 55, 0)), 0);
         assertEquals(new Checkpoint(228, first.position(), first.timeNs(), first.venueId(), 0, merged),
             Tables.REACHED.read(connection));
-        assertEquals(new DayStarts(1798684105252889013L, 0, 0), reader.dayStarts());
+        assertEquals(new DayStarts(1798684105252889013L, 0), reader.dayStarts());
     }
 
     @Test

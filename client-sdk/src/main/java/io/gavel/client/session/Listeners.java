@@ -10,8 +10,8 @@ import io.gavel.client.RawReport;
 import io.gavel.client.RecoveredCommand;
 import io.gavel.client.RecoveredCommandListener;
 import io.gavel.client.VenueRestore;
-import io.gavel.schema.RejectReason;
 import io.gavel.venue.OrderParties;
+import io.gavel.venue.Retries;
 
 import java.util.function.Consumer;
 
@@ -73,7 +73,7 @@ public final class Listeners
     public void onExecution(final ExecutionReport report, final OrderParties parties)
     {
         // The command is sent again, and its last answer counts.
-        if (report.rejectReason() != RejectReason.NEEDS_FUNDS)
+        if (!Retries.isSentAgain(report.rejectReason().value()))
         {
             call(() -> execution.onExecution(report, parties));
         }

@@ -1,6 +1,7 @@
 package io.gavel.client.transport;
 
 import io.gavel.schema.MessageHeaderEncoder;
+import io.gavel.venue.Retries;
 import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.Symbols;
 import org.agrona.ExpandableArrayBuffer;
@@ -59,11 +60,23 @@ public final class Message
     public static <E extends MessageEncoderFlyweight> E claim(
         final E encoder, final int mark, final int id, final String symbol)
     {
+        beginClaim(encoder, mark).putInt(id).put(symbol.getBytes(StandardCharsets.US_ASCII));
+        return encoder;
+    }
+
+    /** Adds the claim that an order repeats none up to a log time. */
+    public static void claimLook(final MessageEncoderFlyweight order, final long lookedUpToNs)
+    {
+        beginClaim(order, Retries.LOOKED_MARK).putInt(0).putLong(lookedUpToNs);
+    }
+
+    private static ByteBuffer beginClaim(final MessageEncoderFlyweight encoder, final int mark)
+    {
         final Draft draft = (Draft)encoder.buffer();
         final byte[] earlier = draft.claims == null ? new byte[0] : draft.claims.array();
         draft.claims = ByteBuffer.allocate(earlier.length + Symbols.CLAIM_LENGTH).order(ByteOrder.LITTLE_ENDIAN)
-            .put(earlier).putInt(mark).putInt(id).put(symbol.getBytes(StandardCharsets.US_ASCII));
-        return encoder;
+            .put(earlier).putInt(mark);
+        return draft.claims;
     }
 
     public static short flag(final boolean isSet)

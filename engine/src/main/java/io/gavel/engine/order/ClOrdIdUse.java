@@ -74,6 +74,10 @@ public final class ClOrdIdUse
     void use(final Participant participant, final Instrument instrument)
     {
         instrument.trading().hasNewerIds = true;
+        if (venue.behaviour().has(Feature.RETRIES_OVER_DAY_END))
+        {
+            venue.freedIds().onUsed(venue.timeNs());
+        }
         if (hasUsedIds())
         {
             participant.useId(

@@ -112,6 +112,11 @@ public final class OrderEntry
     private RejectReason admitAndCheck(
         final InboundMessage command, final Participant owner, final Connection connection)
     {
+        if (command.hasClaims() && venue.freedIds().mayHideRetry(command.lookedUpToNs(), venue.timeNs()))
+        {
+            // It comes again, and only then counts against the rates.
+            return RejectReason.DAY_JUST_ENDED;
+        }
         final boolean ownsAccount = accounts.exists(candidate.accountId) &&
             accounts.participantId((int)candidate.accountId) == owner.participantId();
         if (!takeRateTokens(owner, ownsAccount))

@@ -7,6 +7,7 @@ import io.gavel.schema.*;
 import io.gavel.venue.AdminCommand;
 import io.gavel.venue.FundsCodes;
 import io.gavel.venue.Reach;
+import io.gavel.venue.Retries;
 import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.Symbols;
 import org.agrona.BufferUtil;
@@ -131,8 +132,9 @@ public final class InboundMessage
         {
             final int mark = buffer.getInt(bodyOffset + from, ByteOrder.LITTLE_ENDIAN);
             claims++;
-            return (Symbols.ASSET_MARK == mark || Symbols.INSTRUMENT_MARK == mark) &&
-                readTail(from + Symbols.CLAIM_LENGTH);
+            final boolean isKnown = Symbols.ASSET_MARK == mark || Symbols.INSTRUMENT_MARK == mark ||
+                Retries.LOOKED_MARK == mark && form.mayClaimLook;
+            return isKnown && readTail(from + Symbols.CLAIM_LENGTH);
         }
         final int last = 1 == (bodyLength - from) % Integer.BYTES ? buffer.getByte(bodyOffset + bodyLength - 1) : 0;
         attempt = last > 0 && last <= form.attemptMax ? last : 0;
@@ -295,13 +297,31 @@ public final class InboundMessage
         for (int i = 0; i < claims; i++)
         {
             final int at = bodyOffset + end() + i * Symbols.CLAIM_LENGTH;
-            final SymbolTable table =
-                Symbols.ASSET_MARK == buffer.getInt(at, ByteOrder.LITTLE_ENDIAN) ? assets : instruments;
+            final int mark = buffer.getInt(at, ByteOrder.LITTLE_ENDIAN);
+            if (Retries.LOOKED_MARK == mark)
+            {
+                continue;
+            }
+            final SymbolTable table = Symbols.ASSET_MARK == mark ? assets : instruments;
             final int id = buffer.getInt(at + Integer.BYTES, ByteOrder.LITTLE_ENDIAN);
             final int bearerId = table.newestId(buffer, at + 2 * Integer.BYTES);
             isFormer |= 0 != bearerId && table.ids().has(id) && !table.symbol(id).equals(table.symbol(bearerId));
         }
         return isFormer;
+    }
+
+    /** The log time up to which a whole order repeats no other, as its sender claims. Without a claim, for ever. */
+    public long lookedUpToNs()
+    {
+        for (int i = 0; i < claims; i++)
+        {
+            final int at = bodyOffset + end() + i * Symbols.CLAIM_LENGTH;
+            if (Retries.LOOKED_MARK == buffer.getInt(at, ByteOrder.LITTLE_ENDIAN))
+            {
+                return buffer.getLong(at + Retries.LOOKED_TIME_OFFSET, ByteOrder.LITTLE_ENDIAN);
+            }
+        }
+        return Long.MAX_VALUE;
     }
 
     /** Whether a whole command has a deadline that lies before a log time. */

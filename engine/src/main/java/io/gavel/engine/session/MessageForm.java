@@ -2,6 +2,7 @@ package io.gavel.engine.session;
 
 import io.gavel.engine.session.InboundMessage.Kind;
 import io.gavel.schema.*;
+import io.gavel.schema.NewOrderSingleDecoder;
 import io.gavel.venue.AdminCommand;
 import io.gavel.venue.Feature;
 import io.gavel.venue.SchemaVersion;
@@ -65,6 +66,7 @@ final class MessageForm
     boolean mayHaveDeadline;
     int attemptMax;
     boolean mayHaveClaims;
+    boolean mayClaimLook;
 
     private long header;
     private SchemaVersion inForce;
@@ -116,6 +118,8 @@ final class MessageForm
             Byte.MAX_VALUE :
             inForce.number() >= SchemaVersion.SHARDS && (Kind.ORDER == kind || Kind.ADMIN == kind) ? 1 : 0;
         mayHaveClaims = attemptMax > 0 && inForce.number() >= SchemaVersion.numberOf(Feature.SYMBOL_CLAIMS.behaviour());
+        mayClaimLook = Kind.ORDER == kind && NewOrderSingleDecoder.TEMPLATE_ID == templateId &&
+            inForce.number() >= SchemaVersion.numberOf(Feature.RETRIES_OVER_DAY_END.behaviour());
         reason = !isSupported ? RejectReason.UNSUPPORTED_VERSION :
             version.blockLength(schemaId, templateId, shape.blockLength) == blockLength || isOtherForm() ?
             RejectReason.NONE : RejectReason.MALFORMED_COMMAND;

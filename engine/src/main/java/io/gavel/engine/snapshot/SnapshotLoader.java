@@ -269,6 +269,7 @@ public final class SnapshotLoader
         require(slotCount >= 0 && slotCount <= Limits.ORDERS_MAX, "at most " + Limits.ORDERS_MAX + " slots", slotCount);
         venue.restore(from.timeNs(), from.eventSeq(), from.matchId(), from.malformedCount());
         venue.lineage().restoreId(Math.max(0, from.venueId()));
+        venue.freedIds().restore(Math.max(0, from.idUsedNs()), Math.max(0, from.freedIdUsedNs()));
         // Room that would else be made, and copied, again and again; levels there may be fewer, or more.
         venue.pool().reserve(slotCount, slotCount / ORDERS_PER_LEVEL);
         venue.pool().beginRestore(slotCount);

@@ -109,7 +109,8 @@ public final class SnapshotWriter extends RecordWriter
             .strict(flag(venue.behaviour().isStrict())));
         send(begin(new SnapshotVenueEncoder()).timeNs(timeNs).eventSeq(venue.eventSeq()).matchId(venue.matchId())
             .malformedCount(venue.malformedCount()).slotCount(venue.pool().slotCount())
-            .venueId(venue.lineage().venueId()));
+            .venueId(venue.lineage().venueId())
+            .idUsedNs(venue.freedIds().usedNs()).freedIdUsedNs(venue.freedIds().freedUsedNs()));
         writeEpochs();
         writeAfterRestore();
         if (venue.behaviour().version() >= Behaviour.FIFTH)

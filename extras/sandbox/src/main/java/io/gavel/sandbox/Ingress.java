@@ -118,7 +118,8 @@ final class Ingress
     private void onNewOrder(final NewOrderSingleDecoder command, final Participant owner)
     {
         final Instrument instrument = venue.instruments().get(command.instrumentId());
-        if (instrument != null && outcomes.mayMeet(link.participant()) && !isRepeated(command, owner))
+        final boolean isHandedBack = venue.freedIds().mayHideRetry(frame.lookedUpToNs(), engine.nowNs());
+        if (instrument != null && outcomes.mayMeet(link.participant()) && !isHandedBack && !isRepeated(command, owner))
         {
             final ArrivingOrder order = ArrivingOrder.of(command, owner.participantId(), instrument);
             outcomes.take(owner.participantId(), (each) -> !comesAgain(order) && fits(each, order))

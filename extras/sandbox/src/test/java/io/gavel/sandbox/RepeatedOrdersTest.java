@@ -162,16 +162,17 @@ class RepeatedOrdersTest
     {
         sandbox.clock().advance(Duration.ofSeconds(570));
         final String first = orderId(place(api, "a"));
-        advanceBehindRecords(Duration.ofSeconds(60));
+        sandbox.clock().advance(Duration.ofSeconds(60));
         assertEquals(first, orderId(place(api, "a")));
 
         sandbox.clock().advance(Duration.ofHours(1));
         final String second = orderId(place(api, "a"));
         assertNotEquals(first, second);
         done(sandbox.operator().closeDay());
-        advanceBehindRecords(Duration.ofSeconds(10));
         assertEquals(second, orderId(place(api, "a")));
-        assertBought(20);
+        assertNotEquals(second, orderId(place(api, "b")));
+        assertBought(30);
+        assertFalse(rest.v1("GET", "/v1/orders?status=all", "").body().toString().contains("REJECTED"));
     }
 
     @ParameterizedTest
@@ -187,12 +188,13 @@ class RepeatedOrdersTest
     }
 
     @Test
-    void shouldPlaceACancelledOrderAgainAtOnceNearTheDaysEnd()
+    void shouldPlaceACancelledOrderAgainAtOnceAfterTheDaysEnd()
     {
         final String order = "symbol=AAPLUSD&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=300&" +
             "newClientOrderId=a&newOrderRespType=ACK";
         final Set<String> orderIds = new HashSet<>();
-        advanceBehindRecords(Duration.ofSeconds(570));
+        orderId(place("v1", "before"));
+        done(sandbox.operator().closeDay());
         for (int i = 0; i < 30; i++)
         {
             assertTrue(orderIds.add(orderId(rest.binance("POST", "order", order))));
@@ -237,13 +239,6 @@ class RepeatedOrdersTest
             default -> rest.alpaca("POST", "orders", "{'symbol':'AAPL','qty':'10','side':'buy','type':'limit'," +
                 "'limit_price':'321.01','time_in_force':'day','client_order_id':'" + id + "'}");
         };
-    }
-
-    // By then, the gateway has recorded the first try, and has seen the venue's clock.
-    private void advanceBehindRecords(final Duration time)
-    {
-        sandbox.clock().advance(time);
-        DialectClient.ok(rest.v1("GET", "/v1/orders", ""));
     }
 
     private static String orderId(final SigningClient.Answer answer)

@@ -12,6 +12,7 @@ import io.gavel.schema.*;
 import io.gavel.schema.CommandsThrottledDecoder;
 import io.gavel.schema.OrderRefusedDecoder;
 import io.gavel.venue.OrderParties;
+import io.gavel.venue.Retries;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -147,9 +148,9 @@ public final class OrderTrail implements Report
 
     private void onReport(final ExecutionReportDecoder event)
     {
-        // The first copies the report before it for another connection. The second asks for funds, and decides nothing.
+        // The first copies the report before it for another connection. The second decides nothing.
         if (ExecType.ORDER_STATUS.value() == event.execTypeRaw() ||
-            RejectReason.NEEDS_FUNDS.value() == event.rejectReasonRaw())
+            Retries.isSentAgain(event.rejectReasonRaw()))
         {
             return;
         }

@@ -13,11 +13,11 @@ import io.gavel.ops.recorded.RecordedEvents;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
-import io.gavel.schema.RejectReason;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
 import io.gavel.venue.OrderParties;
+import io.gavel.venue.Retries;
 import org.agrona.DirectBuffer;
 
 import java.time.Duration;
@@ -156,8 +156,8 @@ public final class OrderSearch
                 return;
             }
             report.wrapAndApplyHeader(buffer, offset, header);
-            // The same command follows, once its funds have been fetched from another shard.
-            if (report.rejectReasonRaw() == RejectReason.NEEDS_FUNDS.value())
+            // The same command follows, for example once its funds have been fetched from another shard.
+            if (Retries.isSentAgain(report.rejectReasonRaw()))
             {
                 return;
             }
