@@ -98,10 +98,10 @@ final class Orders
                 }
                 return history.json(order, true);
             }) :
-            caller.trading().outcome(caller.participantId(), placed.acceptance()).thenApply(executions ->
+            caller.trading().execution(caller.participantId(), placed.acceptance()).thenApply(accepted ->
             {
                 final OrderGroup group = new OrderGroup();
-                group.apply(executions.get(0));
+                group.apply(accepted.execution());
                 return group.json(group.parent(), true);
             }));
     }

@@ -111,11 +111,15 @@ final class LiveRows
         return unread.size() >= UNREAD_ROWS_MAX || unread.stream().anyMatch(isUrgent);
     }
 
-    /** An event's first row; null where it has none such. */
-    synchronized Row find(final long eventSeq)
+    /** An order's rows from one event up to another; none where it lacks any of those events. */
+    synchronized List<Row> ofOrder(final long orderId, final long fromSeq, final long toSeq)
     {
-        final int index = indexBehind(eventSeq - 1);
-        return index < rows.size() && rows.get(index).eventSeq() == eventSeq ? rows.get(index) : null;
+        if (!isOpen || fromSeq <= beginSeq || toSeq > endSeq || toSeq < fromSeq)
+        {
+            return List.of();
+        }
+        return rows.subList(indexBehind(fromSeq - 1), indexBehind(toSeq)).stream()
+            .filter(row -> row.orderId() == orderId).toList();
     }
 
     private int indexBehind(final long eventSeq)

@@ -259,21 +259,24 @@ public final class Updates implements AutoCloseable
      *
      * @return empty where it is not in memory within 100 ms. Then the records have to be asked.
      */
-    public CompletableFuture<Optional<Execution>> executionOf(final ExecutionReport answer)
+    public CompletableFuture<Optional<Attributed>> attributedOf(final ExecutionReport answer)
     {
-        return attributedOf(answer).thenApply(found -> found.map(Attributed::execution));
+        return executionsFrom(answer, answer.eventSeq()).thenApply(found -> found.stream().findFirst());
     }
 
-    public CompletableFuture<Optional<Attributed>> attributedOf(final ExecutionReport answer)
+    /** The same with the order's later executions, up to an event. There are all of them, or none. */
+    public CompletableFuture<List<Attributed>> executionsFrom(final ExecutionReport answer, final long toSeq)
     {
         // The records' own catalog may wait for the venue, whose thread this may be.
         final Catalog catalog = new Catalog(id -> answer.instrument(), id -> null);
-        return hold(live.isOpen() ? answer.eventSeq() : 0).thenApply(reached ->
-            Optional.ofNullable(live.find(answer.eventSeq()))
-                .filter(row -> row.orderId() == answer.orderId() && null != answer.instrument())
-                .map(row -> ExecutionBody.of(row.body()).attributed(catalog))
-                // The row may be of another epoch.
-                .filter(found -> found.execution().eventId() == answer.execId()));
+        return hold(live.isOpen() ? toSeq : 0).thenApply(reached ->
+        {
+            final List<Attributed> found = null == answer.instrument() ? List.of() :
+                live.ofOrder(answer.orderId(), answer.eventSeq(), toSeq).stream()
+                .map(row -> ExecutionBody.of(row.body()).attributed(catalog)).toList();
+            // The rows may be of another epoch.
+            return found.isEmpty() || found.getFirst().execution().eventId() != answer.execId() ? List.of() : found;
+        });
     }
 
     /** Any thread: completes once the rows up to an event were read, and after 100 ms at the latest. */

@@ -226,22 +226,31 @@ public final class Trading
      */
     public CompletableFuture<List<Execution>> placeAndFollow(final int participantId, final OrderRequest request)
     {
-        return place(participantId, request)
-            .thenCompose(placed -> reports(participantId, placed.acceptance(), placed.isRepeat()));
+        return place(participantId, request).thenCompose(placed -> placed.isRepeat() ?
+            recordedFrom(participantId, placed.acceptance()) : outcome(participantId, placed.acceptance()));
+    }
+
+    /** The execution that an answer of the venue reports. */
+    public CompletableFuture<Attributed> execution(final int participantId, final ExecutionReport answer)
+    {
+        return updates.attributedOf(answer).thenCompose(live ->
+            live.map(CompletableFuture::completedFuture).orElseGet(() -> lookups.execution(participantId, answer)));
     }
 
     /** An answer, and what its command did to the order at once: fills, and a rest that was cancelled. */
-    public CompletableFuture<List<Execution>> outcome(final int participantId, final ExecutionReport answer)
+    private CompletableFuture<List<Execution>> outcome(final int participantId, final ExecutionReport answer)
     {
-        return reports(participantId, answer, false);
+        // No event says that it is a command's last. But the venue answers this question only behind them all.
+        return link.newestSeq().thenCompose(newestSeq -> updates.executionsFrom(answer, newestSeq))
+            .thenCompose(live -> live.isEmpty() ? recordedFrom(participantId, answer) :
+                completedFuture(live.stream().map(Attributed::execution).toList()))
+            .thenApply(all -> all.stream().takeWhile(each -> isOfSameCommand(answer, each.report())).toList());
     }
 
-    private CompletableFuture<List<Execution>> reports(
-        final int participantId, final ExecutionReport first, final boolean wantsLaterOnes)
+    private CompletableFuture<List<Execution>> recordedFrom(final int participantId, final ExecutionReport first)
     {
-        return lookups.readAtOnce(participantId, reader -> reader
-            .allExecutions(participantId, first.orderId(), first.eventSeq() - 1)
-            .takeWhile(each -> wantsLaterOnes || isOfSameCommand(first, each.report())).toList());
+        return lookups.readAtOnce(participantId,
+            reader -> reader.allExecutions(participantId, first.orderId(), first.eventSeq() - 1).toList());
     }
 
     // The commands of a batch have one time. A later one answers for itself, or finds the order in the book.
@@ -335,8 +344,7 @@ public final class Trading
         final int participantId, final OrderId id, final ExecutionReport answer)
     {
         return (accepted(answer).isReconstructed() ? lookups.order(participantId, id).thenApply(OrderRecord::last) :
-            completedFuture(answer)).thenCompose(report -> updates.attributedOf(report).thenCompose(live ->
-            live.map(CompletableFuture::completedFuture).orElseGet(() -> lookups.execution(participantId, report))));
+            completedFuture(answer)).thenCompose(report -> execution(participantId, report));
     }
 
     /**

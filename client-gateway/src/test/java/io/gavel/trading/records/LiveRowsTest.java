@@ -81,7 +81,7 @@ class LiveRowsTest
             final List<Execution> all = updatesOf(heard).stream().map(Execution.class::cast).toList();
             assertEquals(List.of(0L, 100L, 0L, 10L, 300L, 30L), all.stream().map(at -> at.order().value()).toList());
             final ExecutionReport newest = all.get(5).report();
-            assertEquals(all.get(5), updates.executionOf(newest).join().orElseThrow());
+            assertEquals(all.get(5), updates.attributedOf(newest).join().orElseThrow().execution());
             assertEquals(3, records.eventSeq());
             assertFalse(read.isDone());
 
