@@ -268,6 +268,8 @@ class MonitoringTest
 
     private static void assertEachQueryIsAnswered(final int port) throws IOException
     {
+        // Until then it listens, but answers in plain text.
+        soon().until(() -> get(port, "/-/ready").statusCode() == 200);
         soon().untilAsserted(() ->
             assertEquals(PORTS.keySet(), Set.copyOf(query(port, "gavel_ready").findValuesAsString("process"))));
         for (final String panel :
