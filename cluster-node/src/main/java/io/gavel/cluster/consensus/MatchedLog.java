@@ -4,6 +4,7 @@ import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.RecordingLog;
 import java.util.Arrays;
 import java.util.List;
+import org.objectweb.asm.Opcodes;
 
 /**
  * How much of a member's log a leader may count towards a majority: Raft's matchIndex, as a log position.
@@ -17,6 +18,8 @@ import java.util.List;
  */
 public final class MatchedLog
 {
+    private static final short CATCH_UP = 1;
+
     private MatchedLog()
     {
     }
@@ -27,6 +30,11 @@ public final class MatchedLog
             (code) -> code.fields("recordingLog", "memberId").call(MatchedLog.class, "quorumPosition"));
         agent.beforeCall("updateLeaderPosition", "quorumPositionBoundedByLeaderLog",
             (code) -> code.fields("thisMember").load("leaderAppendPosition").call(MatchedLog.class, "noteOwnLog"));
+        // On the stack lie the term and, above it, the position.
+        agent.beforeCall("onAppendPosition", "updateMemberLogPosition", (code) -> code
+            .instructions(Opcodes.POP2)
+            .load("flags").fields("leadershipTermId", "recordingLog").call(MatchedLog.class, "followedTermId")
+            .load("logPosition"));
     }
 
     /**
@@ -77,6 +85,27 @@ public final class MatchedLog
                 next = ranked;
             }
         }
+    }
+
+    /**
+     * The term that a follower's append position is counted for.
+     *
+     * <p>A follower that catches up is sent the leader's own log, and names the last term that it has executed. It can
+     * execute the leader's first entry only once that is committed, which may need this very follower's vote.
+     *
+     * @param flags of its report: 1 where it catches up.
+     * @return the leader's term for a follower that catches up in it, else the one that it names.
+     */
+    public static long followedTermId(
+        final long leadershipTermId,
+        final short flags,
+        final long leaderLeadershipTermId,
+        final RecordingLog recordingLog)
+    {
+        // A report that was on its way since an earlier term of this leader names an older one.
+        final boolean isFollowing = CATCH_UP == flags && endOfTerm(leadershipTermId, recordingLog) ==
+            recordingLog.getTermEntry(leaderLeadershipTermId).termBaseLogPosition;
+        return isFollowing ? leaderLeadershipTermId : leadershipTermId;
     }
 
     // A term may begin before the one ahead of it did, where it cut that one's log: the lowest begin counts.

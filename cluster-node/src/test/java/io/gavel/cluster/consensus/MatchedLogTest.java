@@ -15,6 +15,7 @@ class MatchedLogTest
 {
     private static final long NOW_NS = 10_000;
     private static final long TIMEOUT_NS = 100;
+    private static final short CATCH_UP = 1;
 
     private final ClusterMember[] members = ClusterMember.parse("0,a,a,a,a,a|1,b,b,b,b,b|2,c,c,c,c,c");
     private RecordingLog recordingLog;
@@ -87,5 +88,13 @@ class MatchedLogTest
     {
         report(1, 3, 450);
         assertEquals(0, quorumPosition(NOW_NS + TIMEOUT_NS));
+    }
+
+    @Test
+    void shouldCountAFollowerThatCatchesUpAsOneOfTheLeadersTerm()
+    {
+        assertEquals(3, MatchedLog.followedTermId(2, CATCH_UP, 3, recordingLog));
+        assertEquals(2, MatchedLog.followedTermId(2, (short)0, 3, recordingLog));
+        assertEquals(0, MatchedLog.followedTermId(0, CATCH_UP, 3, recordingLog));
     }
 }
