@@ -175,6 +175,10 @@ final class Connections implements AutoCloseable
         {
             return;
         }
+        // A near proxy may answer before the writing thread has returned. Jetty's next write would then fail.
+        final CompletableFuture<Void> written = new CompletableFuture<>();
+        request.onRequestCommit(_ -> written.complete(null)).onRequestFailure((_, _) -> written.complete(null))
+            .onResponseBegin(_ -> written.join());
         try
         {
             final HostPort server = new HostPort(request.getPath());
