@@ -44,6 +44,7 @@ final class PlayedMember implements AutoCloseable
     private final Aeron aeron;
     private final ExclusivePublication toNode;
     private final Subscription fromNode;
+    private Runnable announceAgain = () -> {};
 
     PlayedMember(final TestCluster cluster, final int nodeId, final int id)
     {
@@ -112,6 +113,7 @@ final class PlayedMember implements AutoCloseable
     /** As a leader in whose log the term after {@code logTermId} goes from {@code nextBase} to its own term's base. */
     void announce(final long logTermId, final long nextBase, final long termId, final long termBase)
     {
+        announceAgain = () -> announce(logTermId, nextBase, termId, termBase);
         send(new NewLeadershipTermEncoder().wrapAndApplyHeader(buffer, 0, header).logLeadershipTermId(logTermId)
             .nextLeadershipTermId(logTermId + 1).nextTermBaseLogPosition(nextBase).nextLogPosition(termBase)
             .leadershipTermId(termId).termBaseLogPosition(termBase).logPosition(termBase).leaderRecordingId(0)
@@ -156,9 +158,11 @@ final class PlayedMember implements AutoCloseable
         return new CanvassPositionDecoder().wrapAndApplyHeader(next(CanvassPositionDecoder.TEMPLATE_ID), 0, form);
     }
 
+    /** A node takes no announcement while it syncs its log. So this answers each canvass, as a leader does. */
     AppendPositionDecoder awaitReport()
     {
-        return new AppendPositionDecoder().wrapAndApplyHeader(next(AppendPositionDecoder.TEMPLATE_ID), 0, form);
+        return new AppendPositionDecoder()
+            .wrapAndApplyHeader(next(AppendPositionDecoder.TEMPLATE_ID, announceAgain), 0, form);
     }
 
     RequestVoteDecoder awaitRequest()
@@ -186,10 +190,20 @@ final class PlayedMember implements AutoCloseable
 
     private UnsafeBuffer next(final int templateId)
     {
+        return next(templateId, () -> {});
+    }
+
+    private UnsafeBuffer next(final int templateId, final Runnable onCanvass)
+    {
         final UnsafeBuffer message = new UnsafeBuffer(new byte[buffer.capacity()]);
         soon().until(() ->
         {
-            fromNode.poll((bytes, offset, length, frame) -> message.putBytes(0, bytes, offset, length), 1);
+            final int count =
+                fromNode.poll((bytes, offset, length, _) -> message.putBytes(0, bytes, offset, length), 1);
+            if (count > 0 && form.wrap(message, 0).templateId() == CanvassPositionDecoder.TEMPLATE_ID)
+            {
+                onCanvass.run();
+            }
             return form.wrap(message, 0).templateId() == templateId;
         });
         return message;

@@ -26,6 +26,7 @@ import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.cluster.storage.Recording;
 import io.gavel.cluster.storage.RecordingLogFile;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -351,6 +352,17 @@ class StoredTermTest
     private void startWithLog() throws IOException
     {
         StoppedVenue.copy(saved, cluster.dataDir(node));
+        // The node takes no announcement until its log is on the disk, and most tests announce only once.
+        try (Stream<Path> files = Files.walk(cluster.dataDir(node)))
+        {
+            for (final Path file : files.toList())
+            {
+                try (FileChannel channel = FileChannel.open(file))
+                {
+                    channel.force(true);
+                }
+            }
+        }
         start();
     }
 

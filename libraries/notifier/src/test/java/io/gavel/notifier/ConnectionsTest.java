@@ -315,7 +315,7 @@ class ConnectionsTest
     @Test
     void shouldNotLetCallsThatHangHoldUpOthersToTheirHost() throws IOException
     {
-        open(new Times(NEVER_MS, NEVER_MS, NEVER_MS, 100), null);
+        open(new Times(NEVER_MS, NEVER_MS, NEVER_MS, Times.DEFAULT.waitMs()), null);
         for (int i = 0; i < Connections.OF_SERVER_MAX; i++)
         {
             send("a.example");
