@@ -12,7 +12,7 @@
 
   <properties>
     <forkCount>1</forkCount>
-    <skipTests>${tests.skip.floating}</skipTests>
+    <skipTests>${tests.skip.lane3}</skipTests>
     <!-- The tests check answers and no figure. Compiling and collecting for exact figures took half of their time. -->
     <jvm.compiler>-XX:TieredStopAtLevel=1 -XX:+DisableExplicitGC</jvm.compiler>
   </properties>

@@ -16,7 +16,7 @@
     <!-- Its tests take longer than any other lane's, so every lane has a part: see the profiles. -->
     <skipTests>false</skipTests>
     <tests.of.lane1>**/UpCommandTest.java</tests.of.lane1>
-    <tests.of.lane2>**/ops/shard/*Test.java,**/ops/members/*Test.java</tests.of.lane2>
+    <tests.of.lane2>**/ops/shard/*Test.java,**/ops/console/*Test.java</tests.of.lane2>
     <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
   </properties>
 

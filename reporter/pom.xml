@@ -11,7 +11,7 @@
   <description>What comes after the trade: statements, settlement, tax, compliance, and the export to Kafka.</description>
 
   <properties>
-    <skipTests>${tests.skip.floating}</skipTests>
+    <skipTests>${tests.skip.lane3}</skipTests>
     <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
   </properties>
 

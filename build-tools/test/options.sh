@@ -133,8 +133,6 @@ expected_modules()
 choose_tier()
 {
     ARGUMENTS+=(-Dtests.excluded="$(excluded_from "$1")")
-    SHORTEST_LANE=2
-    [[ $1 != first && $1 != quick ]] || SHORTEST_LANE=3
     [ "$1" != long ] || ARGUMENTS+=(-DforkCount=1)
     if [ "$1" = long ] || [ "$1" = all ]; then
         RUNNER=test_at_length

@@ -64,18 +64,16 @@ test_compiled()
         -Dcodecs.skip -Dmaven.compiler.useIncrementalCompilation=false "$@"
 }
 
-# Tests one lane's modules, each in one JVM. The poms say which lane a module is in. The floating modules go to
-# the lane that has least to do in the tier. Lanes that share a module must not share Surefire's folder, which each
-# deletes at its end.
+# Tests one lane's modules, each in one JVM. The poms say which lane a module is in. Lanes that share a module must
+# not share Surefire's folder, which each deletes at its end.
 test_lane()
 {
-    local lane=$1 other skipped=() skips_floating=true status=0
+    local lane=$1 other skipped=() status=0
     for other in 1 2 3; do
         [ "$other" = "$lane" ] || skipped+=("-Dtests.skip.lane$other")
     done
-    [ "$lane" != "$SHORTEST_LANE" ] || skips_floating=false
-    test_compiled "lane-$lane" -DforkCount=1 -Dtests.fork="$lane" -Dtests.skip.floating=$skips_floating \
-        -DtempDir="surefire-$lane" "${ARGUMENTS[@]}" "${skipped[@]}" || status=1
+    test_compiled "lane-$lane" -DforkCount=1 -Dtests.fork="$lane" -DtempDir="surefire-$lane" \
+        "${ARGUMENTS[@]}" "${skipped[@]}" || status=1
     say "lane $lane has ended"
     return $status
 }

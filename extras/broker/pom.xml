@@ -14,7 +14,7 @@
   <properties>
     <!-- Its tests often wait for servers. -->
     <forkCount>3</forkCount>
-    <skipTests>${tests.skip.floating}</skipTests>
+    <skipTests>${tests.skip.lane3}</skipTests>
     <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
   </properties>
 
