@@ -13,8 +13,8 @@
   <properties>
     <!-- Its tests often wait for servers. -->
     <forkCount>3</forkCount>
-    <!-- Its tests take longer than any other lane's, so every lane has a part: see the profiles. Those that run
-         whole venues stay in lane 3, as two of them at once starve each other. -->
+    <!-- Its tests take longer than any other lane's, so every lane has a part: see the profiles. The packages
+         venue, shard and members start the most processes. Keep them in one lane, or they starve each other. -->
     <skipTests>false</skipTests>
     <tests.of.lane1>**/ops/backup/*Test.java,**/ops/doctor/*Test.java,**/ops/page/*Test.java,**/ops/security/*Test.java</tests.of.lane1>
     <tests.of.lane2>**/ops/console/*Test.java</tests.of.lane2>
