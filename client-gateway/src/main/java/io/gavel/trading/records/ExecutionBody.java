@@ -6,10 +6,12 @@ import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.OrderTermsDecoder;
+import io.gavel.venue.EventStream;
 import io.gavel.venue.Listing;
 import io.gavel.venue.OrderParties;
-import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.ByteBuffer;
 
 /**
  * An {@link Execution} as a row keeps it: in the venue's units, and with its events as they were recorded.
@@ -21,11 +23,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param reversed    written last, and only where there is any: a row without it has none.
  * @param isCostKnown false where value and fee lack trades that the records don't have. Then a byte follows the
  *                    reversed, which older builds pass over.
+ * @param origin      an {@link OrderOrigin}. It lies behind the report and counts towards its length, so older
+ *                    builds pass over it.
  */
 record ExecutionBody(long firstId, long placedNs, long value, long feeMinor, long baseMinor, long quoteMinor,
-    byte[] terms, byte[] orderReport, byte[] report, Reversed reversed, boolean isCostKnown)
+    byte[] terms, byte[] orderReport, byte[] report, Reversed reversed, boolean isCostKnown, byte[] origin)
 {
     static final byte[] EMPTY = {};
+
+    private static final int NUMBERS_BYTES = 6 * Long.BYTES;
 
     static ExecutionBody of(final byte[] bytes)
     {
@@ -41,15 +47,22 @@ record ExecutionBody(long firstId, long placedNs, long value, long feeMinor, lon
     private static ExecutionBody of(final byte[] bytes, final boolean hasReports)
     {
         final ByteBuffer from = ByteBuffer.wrap(bytes);
-        return new ExecutionBody(from.getLong(), from.getLong(), from.getLong(), from.getLong(), from.getLong(),
-            from.getLong(), event(from, true), event(from, hasReports), event(from, hasReports),
+        from.position(NUMBERS_BYTES);
+        final byte[] terms = next(from, from.getShort(), true);
+        final byte[] orderReport = next(from, from.getShort(), hasReports);
+        final int length = from.getShort();
+        final int reportLength = EventStream.eventLength(new UnsafeBuffer(bytes), from.position(), length);
+        final byte[] report = next(from, reportLength, hasReports);
+        final byte[] origin = next(from, length - reportLength, true);
+        final ByteBuffer numbers = ByteBuffer.wrap(bytes);
+        return new ExecutionBody(numbers.getLong(), numbers.getLong(), numbers.getLong(), numbers.getLong(),
+            numbers.getLong(), numbers.getLong(), terms, orderReport, report,
             from.hasRemaining() ? new Reversed(from.getLong(), from.getLong(), from.getLong()) : Reversed.NOTHING,
-            !from.hasRemaining());
+            !from.hasRemaining(), origin);
     }
 
-    private static byte[] event(final ByteBuffer from, final boolean isWanted)
+    private static byte[] next(final ByteBuffer from, final int length, final boolean isWanted)
     {
-        final int length = from.getShort();
         if (!isWanted)
         {
             from.position(from.position() + length);
@@ -65,11 +78,11 @@ record ExecutionBody(long firstId, long placedNs, long value, long feeMinor, lon
         final boolean isReversed = !Reversed.NOTHING.equals(reversed) || !isCostKnown;
         final ByteBuffer bytes = ByteBuffer
             .allocate((isReversed ? 9 : 6) * Long.BYTES + 3 * Short.BYTES + terms.length + orderReport.length +
-                report.length + (isCostKnown ? 0 : 1))
+                report.length + origin.length + (isCostKnown ? 0 : 1))
             .putLong(firstId).putLong(placedNs).putLong(value).putLong(feeMinor).putLong(baseMinor).putLong(quoteMinor)
             .putShort((short)terms.length).put(terms)
             .putShort((short)orderReport.length).put(orderReport)
-            .putShort((short)report.length).put(report);
+            .putShort((short)(report.length + origin.length)).put(report).put(origin);
         if (isReversed)
         {
             bytes.putLong(reversed.lots()).putLong(reversed.value()).putLong(reversed.lotsWhileOpen());
@@ -78,17 +91,17 @@ record ExecutionBody(long firstId, long placedNs, long value, long feeMinor, lon
     }
 
     /** The order's next update, by a report that is of no trade. */
-    ExecutionBody then(final byte[] nextTerms, final byte[] event)
+    ExecutionBody then(final byte[] nextTerms, final byte[] nextOrigin, final byte[] event)
     {
         return new ExecutionBody(firstId, placedNs, value, feeMinor, Holdings.UNKNOWN, Holdings.UNKNOWN, nextTerms,
-            EMPTY, event, reversed, isCostKnown);
+            EMPTY, event, reversed, isCostKnown, nextOrigin);
     }
 
     /** A report by itself: it belongs to no order's rows, and changes no holdings. */
     static ExecutionBody ofReport(final byte[] event)
     {
         return new ExecutionBody(
-            0, 0, 0, 0, Holdings.UNKNOWN, Holdings.UNKNOWN, EMPTY, EMPTY, event, Reversed.NOTHING, true);
+            0, 0, 0, 0, Holdings.UNKNOWN, Holdings.UNKNOWN, EMPTY, EMPTY, event, Reversed.NOTHING, true, EMPTY);
     }
 
     /** The venue gives a rejected order no id: here it has the negative execId of its report. */
@@ -121,7 +134,7 @@ record ExecutionBody(long firstId, long placedNs, long value, long feeMinor, lon
             Holdings.UNKNOWN == baseMinor ? null : instrument.base().toDecimal(baseMinor),
             Holdings.UNKNOWN == quoteMinor ? null : instrument.quote().toDecimal(quoteMinor),
             new Execution.Origin(event.senderId(), event.connectionId(), event.instrumentId()));
-        return new Attributed(execution, OrderParties.of(last));
+        return new Attributed(execution, OrderParties.of(last), OrderOrigin.of(origin));
     }
 
     static ExecutionReportDecoder decode(final byte[] event)

@@ -56,6 +56,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -103,6 +104,9 @@ final class RecordsWriter implements ProjectionWriter
     // The terms of the report that comes next. A batch may end between the two, so a commit keeps them.
     private byte[] nextTerms;
     private byte[] committedTerms;
+    // Likewise its origin.
+    private byte[] nextOrigin = ExecutionBody.EMPTY;
+    private final Origins origins = new Origins();
     private long eventSeq;
     // As the newest AdminReport says. One comes before each movement.
     private int epoch;
@@ -445,12 +449,34 @@ final class RecordsWriter implements ProjectionWriter
         final ExecutionBody before = before(orderId, execType, report, event);
         final byte[] terms = ExecType.NEW == execType || ExecType.REPLACED == execType ? nextTerms : before.terms();
         // Most reports move nothing, and need not be decoded.
-        final ExecutionBody body = 0 == report.matchId() ? before.then(terms, event) :
+        final ExecutionBody body = 0 == report.matchId() ?
+            before.then(terms, origin(execType, report, before), event) :
             afterTrade(before, MessageAdapter.report(report, null), event, catalog.instrument(report.instrumentId()));
         nextTerms = ExecutionBody.EMPTY;
+        if (0 == report.leavesQtyLots() && !isReversal(execType))
+        {
+            origins.onEnded(report, body);
+        }
         // An order's first row must have the id that its body names.
         final boolean isMarked = marks.isByOperator(report) && body.firstId() != Tables.id(eventSeq);
         addRow(isMarked ? Tables.lastId(eventSeq) : Tables.id(eventSeq), report.participantId(), orderId, body.bytes());
+    }
+
+    private byte[] origin(final ExecType execType, final ExecutionReportDecoder report, final ExecutionBody before)
+    {
+        return switch (execType)
+        {
+            case NEW, REJECTED -> origins.ofNew(report, nextTerms, nextOrigin, id ->
+                newest(report.participantId(), id).map(row -> ExecutionBody.of(row.body())).orElse(null));
+            case REPLACED -> OrderOrigin.replaced(before.origin(), nextOrigin);
+            default -> before.origin();
+        };
+    }
+
+    private Optional<Row> newest(final int participantId, final long orderId)
+    {
+        tables.awaitCommit();
+        return changes.newest(orderId, row -> true).or(() -> store.newest(participantId, orderId));
     }
 
     private static boolean isReversal(final ExecType execType)
@@ -465,9 +491,7 @@ final class RecordsWriter implements ProjectionWriter
         Row known = remembered(orderId);
         if (null == known && isReversal(execType))
         {
-            tables.awaitCommit();
-            known = changes.newest(orderId, row -> true).or(() -> store.newest(report.participantId(), orderId))
-                .orElse(null);
+            known = newest(report.participantId(), orderId).orElse(null);
         }
         else if (null == known && ExecType.NEW != execType && ExecType.REJECTED != execType)
         {
@@ -479,7 +503,8 @@ final class RecordsWriter implements ProjectionWriter
             return isReversal(execType) ? ExecutionBody.of(known.body()) : ExecutionBody.withoutReports(known.body());
         }
         return new ExecutionBody(Tables.id(eventSeq), report.timeNs(), 0, 0, 0, 0,
-            ExecutionBody.EMPTY, ExecutionBody.EMPTY, event, Reversed.NOTHING, tradedLots <= 0);
+            ExecutionBody.EMPTY, ExecutionBody.EMPTY, event, Reversed.NOTHING, tradedLots <= 0,
+            OrderOrigin.UNKNOWN_BYTES);
     }
 
     /** An order's newest update; null only where that is committed, or has ended it, or there is none. */
@@ -511,7 +536,8 @@ final class RecordsWriter implements ProjectionWriter
             null == traded ? Holdings.UNKNOWN : holdings.balanceMinor(report.accountId(), traded.base()),
             null == traded ? Holdings.UNKNOWN : holdings.balanceMinor(report.accountId(), traded.quote()),
             before.terms(), isTrade ? ExecutionBody.EMPTY : orderReport, event,
-            isTrade ? before.reversed() : reversed(before.execution(catalog).order(), report), before.isCostKnown());
+            isTrade ? before.reversed() : reversed(before.execution(catalog).order(), report), before.isCostKnown(),
+            before.origin());
     }
 
     /** Adds what a bust or correction takes back of the trade as it stood. A trade that is forgotten adds nothing. */

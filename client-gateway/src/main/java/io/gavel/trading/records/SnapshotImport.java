@@ -172,7 +172,7 @@ final class SnapshotImport
 
         orders.add(new ExecutionBody(Tables.id(eventSeq), row.entryTimeNs(), 0, 0, Holdings.UNKNOWN, Holdings.UNKNOWN,
             terms, Arrays.equals(accepted, standing) ? ExecutionBody.EMPTY : standing, accepted, Reversed.NOTHING,
-            0 == row.cumQtyLots()));
+            0 == row.cumQtyLots(), OrderOrigin.UNKNOWN_BYTES));
     }
 
     /** It has no reportSeq, and so counts as reconstructed. */

@@ -5,7 +5,6 @@ import io.gavel.client.ExecutionReport;
 import io.gavel.process.AgentThread;
 import io.gavel.trading.records.LiveRows.Page;
 import io.gavel.trading.records.RecordsReader.Extent;
-import io.gavel.venue.OrderParties;
 import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -78,9 +77,8 @@ public final class Updates implements AutoCloseable
     private final Queue<Subscriber> behind = new ArrayDeque<>();
     private final Set<Subscriber> caughtUp = new HashSet<>();
     // By event, those of the rows that are being delivered.
-    private final Long2ObjectHashMap<OrderParties> parties = new Long2ObjectHashMap<>();
-    private final Function<Execution, Attributed> attribution =
-        execution -> new Attributed(execution, parties.getOrDefault(execution.eventSeq(), OrderParties.NONE));
+    private final Long2ObjectHashMap<Attributed> attributed = new Long2ObjectHashMap<>();
+    private final Function<Execution, Attributed> attribution = execution -> attributed.get(execution.eventSeq());
     private volatile Connection connection;
     private RecordsReader reader;
     private Extent extent;
@@ -120,7 +118,7 @@ public final class Updates implements AutoCloseable
         /** The next updates, about 100 at most. Those of one event come in one call. */
         void onUpdates(List<Update> updates);
 
-        /** The same with a function that adds an execution's parties, during this call only. */
+        /** The same with a function that adds an execution's parties and origin, during this call only. */
         default void onUpdates(final List<Update> updates, final Function<Execution, Attributed> attribution)
         {
             onUpdates(updates);
@@ -161,7 +159,7 @@ public final class Updates implements AutoCloseable
         void onFailure(Throwable failure);
     }
 
-    /** A listener that needs the parties of orders. */
+    /** A listener that needs the parties or the origins of orders. */
     public interface PartiesListener extends Listener
     {
         @Override
@@ -170,7 +168,7 @@ public final class Updates implements AutoCloseable
         @Override
         default void onUpdates(final List<Update> updates)
         {
-            onUpdates(updates, execution -> new Attributed(execution, OrderParties.NONE));
+            onUpdates(updates, Attributed::new);
         }
     }
 
@@ -389,7 +387,7 @@ public final class Updates implements AutoCloseable
         final List<Row> rows = page.rows();
         final long endSeq = cutToWholeEvents(page, TAIL_ROWS);
         final Map<Integer, List<Update>> news = new LinkedHashMap<>();
-        parties.clear();
+        attributed.clear();
         for (final Row row : rows)
         {
             seenIds.onRow(row);
@@ -425,10 +423,7 @@ public final class Updates implements AutoCloseable
             return reader.update(row);
         }
         final Attributed read = reader.attributed(row);
-        if (!read.parties().isEmpty())
-        {
-            parties.put(row.eventSeq(), read.parties());
-        }
+        attributed.put(row.eventSeq(), read);
         return read.execution();
     }
 
@@ -605,7 +600,7 @@ public final class Updates implements AutoCloseable
         private void deliverRows(final List<Row> rows, final long endSeq)
         {
             final List<Update> updates = new ArrayList<>();
-            parties.clear();
+            attributed.clear();
             for (final Row row : rows)
             {
                 if (PaymentRows.isWarning(row))

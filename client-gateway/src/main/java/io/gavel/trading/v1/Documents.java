@@ -39,7 +39,7 @@ public final class Documents
     /** The private stream's message about a report, without the order's parties. */
     public static Map<String, Object> message(final Execution execution)
     {
-        return message(new Attributed(execution, OrderParties.NONE));
+        return message(new Attributed(execution));
     }
 
     static Map<String, Object> message(final Attributed attributed)
