@@ -22,6 +22,7 @@ import io.gavel.schema.Role;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.FixWire;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
 import io.gavel.venue.OrderParties;
@@ -29,6 +30,7 @@ import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.ShardMap;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 import javax.net.ssl.SSLContext;
@@ -68,6 +70,8 @@ public final class GavelClient implements AutoCloseable
     private final ClOrdIds clOrdIds;
     private final int onBehalfOf;
     private final long deadlineNs;
+    // Null for none.
+    private final FixOrigin origin;
     private final boolean isView;
 
     GavelClient(final ClientCore core, final int connectionId)
@@ -85,7 +89,15 @@ public final class GavelClient implements AutoCloseable
     GavelClient(
         final Route route, final ClOrdIds clOrdIds, final int onBehalfOf, final long deadlineNs, final boolean isView)
     {
+        this(route, clOrdIds, onBehalfOf, deadlineNs, null, isView);
+    }
+
+    private GavelClient(
+        final Route route, final ClOrdIds clOrdIds, final int onBehalfOf, final long deadlineNs, final FixOrigin origin,
+        final boolean isView)
+    {
         this.route = route;
+        this.origin = origin;
         this.deadlineNs = deadlineNs;
         this.isView = isView;
         core = route.core();
@@ -179,7 +191,7 @@ public final class GavelClient implements AutoCloseable
      */
     public GavelClient shard(final int shardId)
     {
-        return new GavelClient(route.to(shardId), clOrdIds, onBehalfOf, deadlineNs, true);
+        return new GavelClient(route.to(shardId), clOrdIds, onBehalfOf, deadlineNs, origin, true);
     }
 
     private void requireOneShard(final String call)
@@ -232,7 +244,7 @@ public final class GavelClient implements AutoCloseable
         {
             throw new IllegalArgumentException("participantId " + participantId + ": expected a trader's");
         }
-        return new GavelClient(route, clOrdIds, participantId, deadlineNs, true);
+        return new GavelClient(route, clOrdIds, participantId, deadlineNs, origin, true);
     }
 
     /**
@@ -244,8 +256,24 @@ public final class GavelClient implements AutoCloseable
      */
     public GavelClient withDeadline(final Instant deadline)
     {
-        return new GavelClient(
-            route, clOrdIds, onBehalfOf, OrderChecks.timeNs("deadline", Objects.requireNonNull(deadline)), true);
+        final long timeNs = OrderChecks.timeNs("deadline", Objects.requireNonNull(deadline));
+        return new GavelClient(route, clOrdIds, onBehalfOf, timeNs, origin, true);
+    }
+
+    /**
+     * For a gateway: this client for a FIX session that it owns. The venue rejects its orders, replaces, cancels and
+     * mass cancels as {@code SESSION_FENCED} once the session has a newer owner. No listener is given such a report.
+     * It costs nothing to make, and needs no closing.
+     */
+    public GavelClient fromFix(final FixOrigin fixOrigin)
+    {
+        return new GavelClient(route, clOrdIds, onBehalfOf, deadlineNs, Objects.requireNonNull(fixOrigin), true);
+    }
+
+    /** The FIX sessions that the venue keeps, for operators and gateways. */
+    public FixSessionDesk fixSessions()
+    {
+        return new FixSessionDesk(route);
     }
 
     /**
@@ -266,15 +294,23 @@ public final class GavelClient implements AutoCloseable
     private <T extends Report> CommandFuture<T> submit(
         final MessageEncoderFlyweight message, final Listing instrument, final CommandFuture<T> future)
     {
-        return route.submit(Message.bytes(message, onBehalfOf, deadlineNs, 0), instrument, onBehalfOf, future);
+        return route.submit(bytes(message, 0), instrument, onBehalfOf, future);
     }
 
     private CommandFuture<ExecutionReport> submit(
         final MessageEncoderFlyweight message, final int versionMin, final Listing instrument)
     {
-        return route.submit(
-            Message.bytes(message, onBehalfOf, deadlineNs, versionMin), instrument, onBehalfOf,
-            core.newCommandFuture());
+        return route.submit(bytes(message, versionMin), instrument, onBehalfOf, core.newCommandFuture());
+    }
+
+    private UnsafeBuffer bytes(final MessageEncoderFlyweight message, final int versionMin)
+    {
+        if (origin == null || !FixWire.mayHaveOrigin(message.sbeSchemaId(), message.sbeTemplateId()))
+        {
+            return Message.bytes(message, onBehalfOf, deadlineNs, versionMin);
+        }
+        Message.claimOrigin(message, origin.sessionKey(), origin.owner(), origin.route());
+        return Message.bytes(message, onBehalfOf, deadlineNs, Math.max(versionMin, SchemaVersion.FIX_SESSIONS));
     }
 
     <T extends Report> CommandFuture<T> submit(final MessageEncoderFlyweight message, final Listing instrument)
@@ -316,6 +352,10 @@ public final class GavelClient implements AutoCloseable
     public RawOrders rawOrders()
     {
         requireOneShard("rawOrders()");
+        if (origin != null)
+        {
+            throw new IllegalStateException("raw orders can't name a FIX session: call rawOrders() without fromFix");
+        }
         if (!core.hasRawListener())
         {
             throw new IllegalStateException("nobody would get the answers: give the context a rawListener");

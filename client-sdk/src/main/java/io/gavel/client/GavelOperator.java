@@ -115,6 +115,26 @@ public final class GavelOperator
     }
 
     /**
+     * Adds a FIX session, or replaces its definition. Its sequence numbers stay, and a gateway logs it out.
+     *
+     * @param participantId a trader.
+     * @param definition    1 to 4,096 bytes, as the gateways read them.
+     */
+    public CompletableFuture<AdminReport> defineFixSession(
+        final String compId, final int participantId, final byte[] definition)
+    {
+        return submit(message(new DefineFixSessionEncoder()).compId(AdminChecks.name("compId", compId))
+            .participantId(participantId).why(why)
+            .putDefinition(FixSessionDesk.checked(definition), 0, definition.length));
+    }
+
+    /** Removes a FIX session, but for its sequence numbers. The report says ALREADY_SO where there is none. */
+    public CompletableFuture<AdminReport> removeFixSession(final String compId)
+    {
+        return submit(message(new RemoveFixSessionEncoder()).compId(AdminChecks.name("compId", compId)).why(why));
+    }
+
+    /**
      * Opens a venue that a restore has left closed. Each shard is opened by itself: call it on
      * {@link GavelClient#shard(int)}.
      */

@@ -23,6 +23,7 @@ import io.gavel.engine.rule.Behaviour;
 import io.gavel.engine.session.Answer;
 import io.gavel.engine.session.CommandBatch;
 import io.gavel.engine.session.Connections;
+import io.gavel.engine.session.FixOwners;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;
@@ -58,6 +59,7 @@ public final class Exchange
     private final Phases phases;
     private final Calendars calendars;
     private final Connections connections;
+    private final FixOwners fixOwners;
     private final AdminAdapter admin;
     private final Queries queries;
     private final ShardAdapter shards;
@@ -68,7 +70,7 @@ public final class Exchange
     private final SnapshotLoader snapshotLoader;
 
     // By template id.
-    private final TradingCommand[] tradingCommands = new TradingCommand[RecordRefusalDecoder.TEMPLATE_ID + 1];
+    private final TradingCommand[] tradingCommands = new TradingCommand[FenceFixSessionDecoder.TEMPLATE_ID + 1];
     private final MassCancelRequestDecoder massCancel = new MassCancelRequestDecoder();
     private final SetCancelOnDisconnectDecoder cancelOnDisconnect = new SetCancelOnDisconnectDecoder();
     private final SetDeadMansTimerDecoder deadMansTimer = new SetDeadMansTimerDecoder();
@@ -138,6 +140,30 @@ public final class Exchange
                 of.trading.refusals.onRecord(
                     of.frame.decode(new RecordRefusalDecoder()), owner.participantId(), connection, of.answer);
             }
+        },
+        TAKE_FIX_SESSION(TakeFixSessionDecoder.TEMPLATE_ID)
+        {
+            @Override
+            void execute(final Exchange of, final Participant owner, final Connection connection)
+            {
+                of.fixOwners.onTake(of.frame, owner, connection, of.answer);
+            }
+        },
+        SAVE_FIX_SESSION(SaveFixSessionDecoder.TEMPLATE_ID)
+        {
+            @Override
+            void execute(final Exchange of, final Participant owner, final Connection connection)
+            {
+                of.fixOwners.onSave(of.frame, owner, connection, of.answer);
+            }
+        },
+        FENCE_FIX_SESSION(FenceFixSessionDecoder.TEMPLATE_ID)
+        {
+            @Override
+            void execute(final Exchange of, final Participant owner, final Connection connection)
+            {
+                of.fixOwners.onFence(of.frame, owner, connection, of.answer);
+            }
         };
 
         final int templateId;
@@ -173,6 +199,7 @@ public final class Exchange
         phases = new Phases(venue, output, events, trading, indicatives);
         calendars = new Calendars(venue, output, events, phases, trading);
         connections = new Connections(venue, output, replies, reports, events, trading.massCancels());
+        fixOwners = new FixOwners(venue, events, reports);
         admin = new AdminAdapter(venue, output, events, reports, trading, phases, calendars, connections);
         queries = new Queries(venue, output, replies);
         shards = new ShardAdapter(venue, output, events, replies, admin);
@@ -308,6 +335,13 @@ public final class Exchange
     // OrderEntry checks a new order's symbols and deadline, as a repeated order has to get DUPLICATE_CL_ORD_ID instead.
     private RejectReason checkEnvelope(final Participant sender, final Participant owner)
     {
+        // This comes first: any other reason would tell a former owner's member what became of his request.
+        final RejectReason ofOrigin =
+            frame.hasOrigin() ? fixOwners.admit(sender, frame.originKey(), frame.originOwner()) : RejectReason.NONE;
+        if (RejectReason.NONE != ofOrigin)
+        {
+            return ofOrigin;
+        }
         final boolean isNewOrder = frame.isTradingCommand(NewOrderSingleDecoder.TEMPLATE_ID);
         if (!isNewOrder && frame.namesFormerBearer(venue.assets().symbols(), venue.instruments().symbols()))
         {

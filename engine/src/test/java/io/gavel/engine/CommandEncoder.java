@@ -36,6 +36,7 @@ import io.gavel.schema.Side;
 import io.gavel.schema.TakeSnapshotEncoder;
 import io.gavel.schema.TimeInForce;
 import io.gavel.schema.TradingStateQueryEncoder;
+import io.gavel.venue.FixWire;
 import io.gavel.venue.OrderParties;
 import io.gavel.venue.Retries;
 import io.gavel.venue.SchemaVersion;
@@ -140,6 +141,18 @@ public final class CommandEncoder
         buffer.putInt(length, Retries.LOOKED_MARK, ByteOrder.LITTLE_ENDIAN);
         buffer.putLong(length + Retries.LOOKED_TIME_OFFSET, lookedUpToNs, ByteOrder.LITTLE_ENDIAN);
         return length + Symbols.CLAIM_LENGTH;
+    }
+
+    /** Puts the FIX session from which a command comes behind it, and gives the new length. */
+    int withOrigin(final int length, final long sessionKey, final long owner, final String route)
+    {
+        buffer.setMemory(length, FixWire.originLength(route.length()), (byte)0);
+        buffer.putInt(length, FixWire.ORIGIN_MARK, ByteOrder.LITTLE_ENDIAN);
+        buffer.putInt(length + FixWire.ROUTE_LENGTH_OFFSET, route.length(), ByteOrder.LITTLE_ENDIAN);
+        buffer.putLong(length + FixWire.KEY_OFFSET, sessionKey, ByteOrder.LITTLE_ENDIAN);
+        buffer.putLong(length + FixWire.OWNER_OFFSET, owner, ByteOrder.LITTLE_ENDIAN);
+        buffer.putStringWithoutLengthAscii(length + FixWire.ROUTE_OFFSET, route);
+        return length + FixWire.originLength(route.length());
     }
 
     /** Puts the deadline behind a command, and gives the new length. */

@@ -16,6 +16,7 @@ import io.gavel.schema.SelfTradeScope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.venue.EventStream;
+import io.gavel.venue.FixWire;
 import org.agrona.DirectBuffer;
 
 import java.nio.ByteOrder;
@@ -46,6 +47,7 @@ import static io.gavel.engine.participant.StaffLogons.BY_PASSWORD;
  *
  * <p>A word with a capital is the name of a message of the schemas, which {@link SchemaMessage} writes from its fields.
  * The value {@code #N} is the id of the venue's Nth payment. {@code forget} forgets the finished ones at once.
+ * The value {@code @COMPID} is the key of a FIX session. {@code fix=KEY owner=N route=TEXT} gives a command an origin.
  *
  * <p>Of any message: {@code byte=OFFSET:VALUE} and {@code cut=BYTES} damage it, {@code times=N} sends the same one
  * again, {@code each=N} sends as many with ids that count up, {@code for=PARTICIPANT} sends it for somebody else.
@@ -305,6 +307,7 @@ public final class GoldenScript implements EngineOutput
         encoder.why = named.getOrDefault("why", "test").replace('_', ' ').strip();
         named.replaceAll((name, value) -> !value.startsWith("#") ? value :
             "" + venue().custody().payments().at(Integer.parseInt(value.substring(1)) - 1).paymentId());
+        named.replaceAll((name, value) -> value.startsWith("@") ? "" + FixWire.keyOf(value.substring(1)) : value);
         encoder.parties = "new".equals(word) || "replace".equals(word) ? SomeParties.of(named) : null;
         encoder.requestKey = number(named, "key", 0);
         encoder.nextActionId = number(named, "known", -1) + 1;
@@ -317,8 +320,7 @@ public final class GoldenScript implements EngineOutput
         if (length < 0)
         {
             final int end = command(word, plain, named, seq);
-            length = encoder.withDeadline(
-                named.containsKey("looked") ? encoder.withLook(end, number(named, "looked", 0)) : end);
+            length = encoder.withDeadline(withClaims(end, named));
             if (!"resume".equals(word) && seq == expected && !named.containsKey("keep"))
             {
                 nextClientSeq.put(session, seq + 1);
@@ -334,6 +336,13 @@ public final class GoldenScript implements EngineOutput
         {
             exchange.onMessage(session, encoder.buffer, 0, length - (int)number(named, "cut", 0), nowNs);
         }
+    }
+
+    private int withClaims(final int end, final Map<String, String> named)
+    {
+        final int length = named.containsKey("looked") ? encoder.withLook(end, number(named, "looked", 0)) : end;
+        return !named.containsKey("fix") ? length : encoder.withOrigin(
+            length, number(named, "fix", 0), number(named, "owner", 0), named.getOrDefault("route", ""));
     }
 
     private int query(final String word, final Map<String, String> named)

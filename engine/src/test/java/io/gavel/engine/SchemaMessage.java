@@ -13,6 +13,7 @@ import org.w3c.dom.NodeList;
 
 import java.io.InputStream;
 import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -71,7 +72,7 @@ record SchemaMessage(
     boolean isInput()
     {
         return isAdmin() || NewOrderSingleDecoder.SCHEMA_ID == schemaId &&
-            (id < ANSWERS_FROM || name.endsWith("Query"));
+            (id < ANSWERS_FROM || name.endsWith("Query") || name.endsWith("FixSession"));
     }
 
     /**
@@ -96,8 +97,9 @@ record SchemaMessage(
             }
             for (final String each : data)
             {
+                final byte[] bytes = values.getOrDefault(each, "").getBytes(StandardCharsets.ISO_8859_1);
                 message.getClass().getMethod("put" + Character.toUpperCase(each.charAt(0)) + each.substring(1),
-                    byte[].class, int.class, int.class).invoke(message, new byte[0], 0, 0);
+                    byte[].class, int.class, int.class).invoke(message, bytes, 0, bytes.length);
             }
             return SchemaVersion.rewriteAsOldest(
                 to.buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength());

@@ -136,6 +136,10 @@ final class WideFlow
             flow.send(trader, encoder.withDeadline(flow.orders.next(trader)));
             encoder.nextActionId = 0;
         }
+        else if (dice >= 844 && dice < 848)
+        {
+            new FixFlow(flow).run();
+        }
         else if (dice >= 848 && dice < 850 && venue.behaviour().has(Feature.STAFF_LOGONS))
         {
             new StaffFlow(flow).run();

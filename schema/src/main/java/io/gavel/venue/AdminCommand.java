@@ -127,7 +127,11 @@ public enum AdminCommand
     DROP_PROPOSAL(new DropProposalDecoder(), LOCAL, OPERATOR, RISK_OFFICER),
 
     OPEN_VENUE(new OpenVenueDecoder(), LOCAL, OPERATOR),
-    END_RESTORE_REVIEW(new EndRestoreReviewDecoder(), LOCAL, OPERATOR);
+    END_RESTORE_REVIEW(new EndRestoreReviewDecoder(), LOCAL, OPERATOR),
+    // The handlers of these three take them only on shard 0.
+    DEFINE_FIX_SESSION(new DefineFixSessionDecoder(), LOCAL, OPERATOR),
+    REMOVE_FIX_SESSION(new RemoveFixSessionDecoder(), LOCAL, OPERATOR),
+    ADOPT_FIX_SESSION(new AdoptFixSessionDecoder(), LOCAL, Role.GATEWAY);
 
     private static final int NO_FIELD = -1;
     private static final AdminCommand[] BY_TEMPLATE_ID =

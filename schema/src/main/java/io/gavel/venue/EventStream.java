@@ -2,6 +2,7 @@ package io.gavel.venue;
 
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.OrderOriginDecoder;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
@@ -54,7 +55,8 @@ public final class EventStream
     }
 
     /**
-     * How long an event is. All are of fixed length but ExecutionReport, which ends with two client order ids.
+     * How long an event is. All are of fixed length but ExecutionReport, which ends with two client order ids, and
+     * OrderOrigin, which ends with a route.
      *
      * @param offset    of its messageHeader, which is there.
      * @param available bytes from there on.
@@ -69,6 +71,10 @@ public final class EventStream
         if (ExecutionReportDecoder.TEMPLATE_ID == templateId)
         {
             length = endOfId(buffer, offset, endOfId(buffer, offset, length, available), available);
+        }
+        else if (OrderOriginDecoder.TEMPLATE_ID == templateId)
+        {
+            length = endOfId(buffer, offset, length, available);
         }
         return length;
     }

@@ -201,6 +201,8 @@ public enum Feature
     TRUE_REASONS(23),
     /** A gateway's order is handed back where a day's end has just freed the id of what may be its first try. */
     RETRIES_OVER_DAY_END(23),
+    /** The venue keeps the definitions, owners and journals of FIX sessions, and refuses a former owner's commands. */
+    FIX_SESSIONS(23),
     /** A repeated identity check does not undo a later decision. */
     REMEMBERED_CHECKS(12);
 

@@ -20,9 +20,13 @@ public final class Retries
     {
     }
 
-    /** Whether a raw reject reason decides nothing, as the SDK or the gateway sends the command again by itself. */
+    /**
+     * Whether a report's raw reject reason decides nothing, as the SDK or a gateway sends the command again by itself.
+     * For a FIX session, that is up to its new owner.
+     */
     public static boolean isSentAgain(final long rejectReason)
     {
-        return RejectReason.NEEDS_FUNDS.value() == rejectReason || RejectReason.DAY_JUST_ENDED.value() == rejectReason;
+        return RejectReason.NEEDS_FUNDS.value() == rejectReason || RejectReason.DAY_JUST_ENDED.value() == rejectReason ||
+            RejectReason.SESSION_FENCED.value() == rejectReason;
     }
 }

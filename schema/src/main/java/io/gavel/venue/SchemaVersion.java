@@ -61,6 +61,9 @@ public final class SchemaVersion
     /** The version that brings limits over all instruments of a quote asset. */
     public static final int WORTH_LIMITS = 21;
 
+    /** The version that brings FIX sessions, and the origins of commands. */
+    public static final int FIX_SESSIONS = numberOf(Feature.FIX_SESSIONS.behaviour());
+
     /** The version that brings the leases of shards. */
     public static final int LEASES = 19;
 

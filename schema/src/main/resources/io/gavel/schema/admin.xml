@@ -773,4 +773,26 @@
         <field name="kind" id="3" type="uint8" description="0 assets, 1 participants, 2 accounts, 3 instruments"/>
         <field name="why" id="4" type="Why"/>
     </sbe:message>
+
+    <sbe:message name="DefineFixSession" id="122" sinceVersion="24" description="Adds a FIX session, or replaces its definition. Its owner and journal stay">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="compId" id="2" type="Name"/>
+        <field name="participantId" id="3" type="int32" description="a trader"/>
+        <field name="why" id="4" type="Why"/>
+        <data name="definition" id="5" type="varBytes" description="1 to 4,096 bytes, which only gateways read"/>
+    </sbe:message>
+
+    <sbe:message name="RemoveFixSession" id="123" sinceVersion="24" description="Empties the definition of a FIX session. Its owner and journal stay">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="compId" id="2" type="Name"/>
+        <field name="why" id="3" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="AdoptFixSession" id="124" sinceVersion="24" description="A gateway adds a FIX session from its own file, unless the venue has ever had that CompID">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="compId" id="2" type="Name"/>
+        <field name="participantId" id="3" type="int32" description="a trader"/>
+        <field name="why" id="4" type="Why"/>
+        <data name="definition" id="5" type="varBytes" description="1 to 4,096 bytes, which only gateways read"/>
+    </sbe:message>
 </sbe:messageSchema>

@@ -5,7 +5,7 @@
 
  A message of the event stream is a batch: one or more whole events of one entry of the log back to back, each behind
  its messageHeader. An event is as long as its blockLength says, but for ExecutionReport, which has its two client order
- ids behind that. The batch ends with the byte 0xE7, so that no message ends in zeros (a recording's torn tail is told
+ ids behind that, and OrderOrigin, which has its route there. The batch ends with the byte 0xE7, so that no message ends in zeros (a recording's torn tail is told
  apart by that).
 
  Nodes record a batch packed where that is shorter. A packed batch ends with 0xE8. Each of its
@@ -399,6 +399,22 @@
         <field name="price" id="8" type="ShortText"/>
         <field name="quantity" id="9" type="ShortText"/>
         <field name="reason" id="10" type="LongText" description="what its sender was told"/>
+    </sbe:message>
+
+    <sbe:message name="OrderOrigin" id="116" sinceVersion="24" description="Private: the FIX session of a new order, or of a replace that has a route. It belongs to the next ExecutionReport, and only OrderTerms comes between them">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="participantId" id="3" type="int32"/>
+        <field name="sessionKey" id="4" type="int64" description="a hash of the CompID"/>
+        <data name="route" id="5" type="FixRoute" description="the header fields that address its reports; empty for none"/>
+    </sbe:message>
+
+    <sbe:message name="FixSessionChanged" id="117" sinceVersion="24" description="Private: a FIX session was defined, removed or taken by a gateway. If it has gone to another participant, each of the two gets one">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="participantId" id="3" type="int32"/>
+        <field name="sessionKey" id="4" type="int64" description="a hash of the CompID"/>
+        <field name="compId" id="5" type="Name"/>
     </sbe:message>
 
     <sbe:message name="CommandsThrottled" id="115" sinceVersion="24" description="Private: commands were refused as THROTTLED, and the venue keeps only their count">

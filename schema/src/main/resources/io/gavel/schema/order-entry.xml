@@ -14,6 +14,9 @@
  From version 24 on one of them may be "LOOK", four zeros, a log time as an int64, and eight zeros. It says that a new order
  repeats none up to that time. The order is rejected as DAY_JUST_ENDED if a day's end has freed the id of a later order,
  and that order is less than two minutes old.
+ From version 24 on a gateway may put an origin behind the claims of an order, a replace, a cancel or a mass cancel: "ORIG", the
+ length of a route as an int32 up to 255, a FIX session's key and its owner as int64, and the route, padded to a multiple of
+ eight bytes. The command is rejected as SESSION_FENCED if the cluster has seen a higher owner of that key.
 
  From version 10 on a command may end with the byte 1. It says that its sender has gathered what funds there are, so the
  command is never answered by NEEDS_FUNDS. The messages with ids from 32 to 46 are those of shards. Like queries they have no
@@ -143,6 +146,44 @@
         <field name="price" id="5" type="ShortText"/>
         <field name="quantity" id="6" type="ShortText"/>
         <field name="reason" id="7" type="LongText" description="what its sender was told"/>
+    </sbe:message>
+
+    <sbe:message name="TakeFixSession" id="115" sinceVersion="24" description="A gateway becomes the owner of a FIX session; answered by a CommandReport, resultId the new owner">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="sessionKey" id="2" type="int64"/>
+        <field name="formerOwner" id="3" type="int64" description="it is rejected as SESSION_FENCED if the session has another"/>
+    </sbe:message>
+
+    <sbe:message name="SaveFixSession" id="116" sinceVersion="24" description="The owner of a FIX session replaces its journal; answered by a CommandReport">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="sessionKey" id="2" type="int64"/>
+        <field name="owner" id="3" type="int64" description="it is rejected as SESSION_FENCED if the session has another"/>
+        <data name="journal" id="4" type="varBytes" description="at most 1,024 bytes"/>
+    </sbe:message>
+
+    <sbe:message name="FenceFixSession" id="117" sinceVersion="24" description="A gateway tells a further shard the new owner of a FIX session; answered by a CommandReport">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="sessionKey" id="2" type="int64"/>
+        <field name="owner" id="3" type="int64" description="it is rejected as SESSION_FENCED if the shard has seen a higher one"/>
+    </sbe:message>
+
+    <sbe:message name="FixSessionQuery" id="118" sinceVersion="24" description="Of operators and gateways; answered by FixSessionReply">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="afterKey" id="2" type="int64" description="page cursor; 0 first"/>
+        <field name="compId" id="3" type="Name" description="only this one; else empty"/>
+    </sbe:message>
+
+    <sbe:message name="FixSessionReply" id="119" sinceVersion="24" description="One page of FIX sessions, removed ones too">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="nextKey" id="2" type="int64" description="ask again after this; 0 at the end"/>
+        <group name="sessions" id="3" dimensionType="groupSizeEncoding" description="by ascending key">
+            <field name="sessionKey" id="4" type="int64"/>
+            <field name="owner" id="5" type="int64"/>
+            <field name="participantId" id="6" type="int32"/>
+            <field name="compId" id="7" type="Name"/>
+            <data name="definition" id="8" type="varBytes" description="empty once it is removed"/>
+            <data name="journal" id="9" type="varBytes"/>
+        </group>
     </sbe:message>
 
     <sbe:message name="Bracket" id="8" description="Never sent alone: these fields may follow the fixed ones of a NewOrderSingle, whose blockLength then includes them">

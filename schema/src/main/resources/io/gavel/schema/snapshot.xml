@@ -142,6 +142,18 @@
         <data name="command" id="4" type="varBytes"/>
     </sbe:message>
 
+    <sbe:message name="SnapshotFixSession" id="113" sinceVersion="24" description="By ascending key, each before its SnapshotFixOwner">
+        <field name="participantId" id="1" type="int32"/>
+        <field name="compId" id="2" type="Name"/>
+        <data name="definition" id="3" type="varBytes" description="empty once it is removed"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotFixOwner" id="114" sinceVersion="24" description="By ascending key. A further shard has only these, without journals">
+        <field name="sessionKey" id="1" type="int64"/>
+        <field name="owner" id="2" type="int64"/>
+        <data name="journal" id="3" type="varBytes"/>
+    </sbe:message>
+
     <sbe:message name="SnapshotAccounts" id="10" description="By ascending id">
         <group name="accounts" id="1" dimensionType="groupSizeEncoding">
             <field name="accountId" id="2" type="int32"/>

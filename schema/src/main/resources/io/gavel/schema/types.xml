@@ -18,6 +18,10 @@
         <type name="length" primitiveType="uint8"/>
         <type name="varData" primitiveType="uint8" length="0" characterEncoding="US-ASCII"/>
     </composite>
+    <composite name="FixRoute" description="What a gateway needs to address the reports on an order: up to 255 bytes, their number in front">
+        <type name="length" primitiveType="uint8"/>
+        <type name="varData" primitiveType="uint8" length="0" characterEncoding="ISO-8859-1"/>
+    </composite>
 
     <type name="Symbol" primitiveType="char" length="16" characterEncoding="US-ASCII" description="Zero padded; see INVALID_SYMBOL"/>
     <type name="OutsideId" primitiveType="char" length="64" characterEncoding="US-ASCII" description="An ISIN or another id of an asset: characters from ! to ~, zero padded; empty for none"/>
@@ -255,7 +259,7 @@
         <validValue name="UNSUPPORTED_VERSION" description="The message has a version of the schemas that the venue does not know.">2</validValue>
         <validValue name="UNKNOWN_PARTICIPANT" description="The session's participant, or the one that a command names, does not exist.">3</validValue>
         <validValue name="NOT_RESUMED" description="The session has sent a command before it has resumed one of the participant's connections, which every session must do first.">4</validValue>
-        <validValue name="SESSION_FENCED" description="A newer session has taken this session's connection over.">5</validValue>
+        <validValue name="SESSION_FENCED" description="A newer session has taken this session's connection over. Or a gateway acts for a FIX session that a newer logon has taken over.">5</validValue>
         <validValue name="INVALID_CONNECTION" description="The connection id is not 0 to 15, or is not that of the connection which this session uses.">6</validValue>
         <validValue name="CLIENT_SEQ_TOO_OLD" description="The command's sequence number, clientSeq, is older than the connection's last 1,024 commands, so the venue no longer has its answer.">7</validValue>
         <validValue name="CLIENT_SEQ_GAP" description="The command's sequence number, clientSeq, is higher than the next one that the venue expects on this connection. The answer says which number is expected.">8</validValue>

@@ -2,6 +2,10 @@ package io.gavel.trading.fix;
 
 import io.gavel.crypto.Crypto;
 import io.gavel.trading.keys.Networks;
+import io.gavel.venue.FixWire;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -23,6 +27,7 @@ public final class SessionDefinition
 {
     static final Pattern COMP_ID = Pattern.compile("\\w[\\w.-]{0,31}");
 
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
     private static final int HASH_ITERATIONS = 100_000;
     private static final int SECONDS_MAX = 3_600;
 
@@ -47,6 +52,42 @@ public final class SessionDefinition
     public String certificateSha256;
     /** Null where only API keys log on. */
     public String passwordHash;
+
+    /**
+     * Reads what {@link #toBytes()} has written.
+     *
+     * @throws IllegalArgumentException where the bytes are no definition that this release can follow in full.
+     */
+    public static SessionDefinition of(final byte[] bytes)
+    {
+        try
+        {
+            final SessionDefinition session = JSON.readValue(bytes, SessionDefinition.class);
+            expect(session != null, "the definition of a FIX session is empty");
+            session.check();
+            return session;
+        }
+        catch (final JacksonException e)
+        {
+            // Its message may quote the password's hash.
+            throw new IllegalArgumentException("the definition of a FIX session is damaged, or of a newer release", e);
+        }
+    }
+
+    /**
+     * Checks it, and gives it as the venue keeps it. Equal definitions have equal bytes.
+     *
+     * @throws IllegalArgumentException that says what is wrong.
+     */
+    public byte[] toBytes()
+    {
+        check();
+        final SessionDefinition ordered = JSON.convertValue(this, SessionDefinition.class);
+        ordered.versions = EnumSet.copyOf(versions);
+        final byte[] bytes = JSON.writeValueAsBytes(ordered);
+        expect(bytes.length <= FixWire.DEFINITION_BYTES_MAX, "too many addresses: name networks, as 192.0.2.0/24");
+        return bytes;
+    }
 
     /** Keeps a salted hash of the password. */
     public SessionDefinition password(final String clear)

@@ -1,6 +1,7 @@
 package io.gavel.client.query;
 
 import io.gavel.client.CommandFuture;
+import io.gavel.client.CommandReport;
 import io.gavel.client.Report;
 import io.gavel.venue.Listing;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -8,6 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * What the released classes may ask of the shard package. For any thread.
@@ -37,6 +39,9 @@ public interface Shards<C>
     <T extends Report> CommandFuture<T> submit(
         UnsafeBuffer message, Listing instrument, int onBehalfOf, int shardId,
         CommandFuture<T> answer);
+
+    /** Sends a command to each shard but shard 0, ahead of those that wait. Gives the answers of those within reach. */
+    CompletableFuture<List<CommandReport>> submitToFurther(Supplier<UnsafeBuffer> command);
 
     /** A timer's command is about to be sent to all shards. It is repeated if one is added before its answer. */
     void watchTimer(UnsafeBuffer message, int onBehalfOf, CommandFuture<? extends Report> answer);

@@ -205,7 +205,7 @@ public final class MessageAdapter
             case AccountReplyDecoder.TEMPLATE_ID, AccountListReplyDecoder.TEMPLATE_ID, OrderReplyDecoder.TEMPLATE_ID,
                 InstrumentReplyDecoder.TEMPLATE_ID, ParticipantReplyDecoder.TEMPLATE_ID, SelfReplyDecoder.TEMPLATE_ID,
                 TradingStateReplyDecoder.TEMPLATE_ID, LimitReplyDecoder.TEMPLATE_ID, GroupReplyDecoder.TEMPLATE_ID,
-                WorthLimitReplyDecoder.TEMPLATE_ID,
+                WorthLimitReplyDecoder.TEMPLATE_ID, FixSessionReplyDecoder.TEMPLATE_ID,
                 AssetReplyDecoder.TEMPLATE_ID, ApiKeyReplyDecoder.TEMPLATE_ID, CalendarReplyDecoder.TEMPLATE_ID,
                 DayRollReplyDecoder.TEMPLATE_ID, FeeTableReplyDecoder.TEMPLATE_ID,
                 CorporateActionReplyDecoder.TEMPLATE_ID, ActionLogReplyDecoder.TEMPLATE_ID,

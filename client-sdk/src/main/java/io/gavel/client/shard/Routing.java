@@ -54,7 +54,8 @@ public final class Routing
         AdminCommand.SET_LIMIT, AdminCommand.SET_ACCOUNT_STATUS, AdminCommand.REPORT_IDENTITY_CHECK,
         AdminCommand.CANCEL_ORDERS, AdminCommand.DISABLE_PARTICIPANT, AdminCommand.REVOKE_API_KEY,
         AdminCommand.SET_PHASE, AdminCommand.ADD_API_KEY, AdminCommand.ADD_ACCOUNT, AdminCommand.SET_WORTH_LIMIT,
-        AdminCommand.ADD_PARTICIPANT, AdminCommand.ONBOARD_TRADER, AdminCommand.SET_LEASE, AdminCommand.LIFT_LEASE);
+        AdminCommand.ADD_PARTICIPANT, AdminCommand.ONBOARD_TRADER, AdminCommand.SET_LEASE, AdminCommand.LIFT_LEASE,
+        AdminCommand.DEFINE_FIX_SESSION, AdminCommand.REMOVE_FIX_SESSION);
 
     Reach reach;
     public int instrumentId;

@@ -1,6 +1,7 @@
 package io.gavel.client.shard;
 
 import io.gavel.client.CommandFuture;
+import io.gavel.client.CommandReport;
 import io.gavel.client.Identity;
 import io.gavel.client.OutOfReachException;
 import io.gavel.client.Report;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -125,6 +127,24 @@ public final class ShardRouter<C extends ShardCore> implements Shards<C>
         new Trip<>(this, message, instrument, onBehalfOf, shardId, answer).begin();
 
         return answer;
+    }
+
+    @Override
+    public CompletableFuture<List<CommandReport>> submitToFurther(final Supplier<UnsafeBuffer> command)
+    {
+        return cores.fresh()
+            .thenCompose((known) -> Futures.all(further().filter((id) -> !cores.presence(id).isAway())
+                .mapToObj((id) -> submitUnlessAway(id, command.get())).toList()))
+            .thenApply((answers) -> answers.stream().flatMap(Optional::stream).toList());
+    }
+
+    private CompletableFuture<Optional<CommandReport>> submitUnlessAway(final int shardId, final UnsafeBuffer command)
+    {
+        final CompletableFuture<CommandReport> answer =
+            cores.coreSoon(shardId).thenCompose((core) -> core.submit(command, null, core.newCommandFuture()));
+        return cores.presence(shardId).untilAway(answer, true).thenApply(Optional::of).exceptionallyCompose(
+            (failure) -> Futures.cause(failure) instanceof OutOfReachException ?
+                completedFuture(Optional.empty()) : CompletableFuture.failedFuture(failure));
     }
 
     @Override

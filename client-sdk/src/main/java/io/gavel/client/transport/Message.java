@@ -1,6 +1,7 @@
 package io.gavel.client.transport;
 
 import io.gavel.schema.MessageHeaderEncoder;
+import io.gavel.venue.FixWire;
 import io.gavel.venue.Retries;
 import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.Symbols;
@@ -60,21 +61,29 @@ public final class Message
     public static <E extends MessageEncoderFlyweight> E claim(
         final E encoder, final int mark, final int id, final String symbol)
     {
-        beginClaim(encoder, mark).putInt(id).put(symbol.getBytes(StandardCharsets.US_ASCII));
+        beginClaim(encoder, mark, Symbols.CLAIM_LENGTH).putInt(id).put(symbol.getBytes(StandardCharsets.US_ASCII));
         return encoder;
     }
 
     /** Adds the claim that an order repeats none up to a log time. */
     public static void claimLook(final MessageEncoderFlyweight order, final long lookedUpToNs)
     {
-        beginClaim(order, Retries.LOOKED_MARK).putInt(0).putLong(lookedUpToNs);
+        beginClaim(order, Retries.LOOKED_MARK, Symbols.CLAIM_LENGTH).putInt(0).putLong(lookedUpToNs);
     }
 
-    private static ByteBuffer beginClaim(final MessageEncoderFlyweight encoder, final int mark)
+    /** Adds the FIX session from which a command comes. No claim may be added after that. */
+    public static void claimOrigin(
+        final MessageEncoderFlyweight command, final long sessionKey, final long owner, final String route)
+    {
+        beginClaim(command, FixWire.ORIGIN_MARK, FixWire.originLength(route.length())).putInt(route.length())
+            .putLong(sessionKey).putLong(owner).put(route.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private static ByteBuffer beginClaim(final MessageEncoderFlyweight encoder, final int mark, final int length)
     {
         final Draft draft = (Draft)encoder.buffer();
         final byte[] earlier = draft.claims == null ? new byte[0] : draft.claims.array();
-        draft.claims = ByteBuffer.allocate(earlier.length + Symbols.CLAIM_LENGTH).order(ByteOrder.LITTLE_ENDIAN)
+        draft.claims = ByteBuffer.allocate(earlier.length + length).order(ByteOrder.LITTLE_ENDIAN)
             .put(earlier).putInt(mark);
         return draft.claims;
     }

@@ -244,6 +244,9 @@ public final class AdminAdapter
             case ADD_API_KEY -> call(keys::onAddApiKey, new AddApiKeyDecoder());
             case REVOKE_API_KEY -> call(keys::onRevokeApiKey, new RevokeApiKeyDecoder());
             case RESEAL_API_KEY -> call(keys::onResealApiKey, new ResealApiKeyDecoder());
+            case DEFINE_FIX_SESSION -> call(new FixCommands(context)::onDefine, new DefineFixSessionDecoder());
+            case REMOVE_FIX_SESSION -> call(new FixCommands(context)::onRemove, new RemoveFixSessionDecoder());
+            case ADOPT_FIX_SESSION -> call(new FixCommands(context)::onAdopt, new AdoptFixSessionDecoder());
             case SET_LEI -> call(new TermsCommands(context)::onSetLei, new SetLeiDecoder());
             case SET_REQUIRED_TERMS -> call(new TermsCommands(context)::onRequire, new SetRequiredTermsDecoder());
             case ADD_ACCOUNT -> call(accounts::onAddAccount, new AddAccountDecoder());

@@ -5,6 +5,7 @@ import io.gavel.engine.account.Custody;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.EarlierIds;
+import io.gavel.engine.participant.FixSessions;
 import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
@@ -207,7 +208,7 @@ public final class Capacity
             (long)venue.accounts().identityChecks().count() * Table.IDENTITY_CHECK_BYTES +
             venue.otherClusters().sharedStateBytes() +
             ((long)venue.accountLimits().rowCount() + venue.participantLimits().rowCount()) * Table.LIMIT_BYTES +
-            keyBytes(venue) + requestKeys * Table.REQUEST_KEY_BYTES +
+            keyBytes(venue) + fixSessionBytes(venue) + requestKeys * Table.REQUEST_KEY_BYTES +
             (0 == venue.fees().tiers().assetId() ? 0 : volumesBytes(venue)) +
             custodyBytes(venue);
     }
@@ -217,6 +218,12 @@ public final class Capacity
         final ApiKeys keys = venue.participants().apiKeys();
         return venue.behaviour().has(Feature.KEY_ROWS) ?
             (long)keys.count() * Table.KEY_ROW_BYTES + keys.addressBytes() : (long)keys.count() * Table.API_KEY_BYTES;
+    }
+
+    private static long fixSessionBytes(final Venue venue)
+    {
+        final FixSessions sessions = venue.participants().fixSessions();
+        return (long)sessions.count() * Table.FIX_SESSION_BYTES + sessions.contentBytes();
     }
 
     private static long custodyBytes(final Venue venue)

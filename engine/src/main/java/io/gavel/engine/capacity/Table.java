@@ -21,7 +21,10 @@ public enum Table
     CL_ORD_IDS(75),
     /** Connections, with the outcomes and reports that they keep. */
     CONNECTIONS(30),
-    /** Assets, instruments, participants, accounts, limits, API keys, request keys, corporate actions and payments. */
+    /**
+     * Assets, instruments, participants, accounts, limits, API keys, FIX sessions, request keys, corporate actions and
+     * payments.
+     */
     REFERENCE_DATA(50);
 
     public static final int ORDER_BYTES = 320;
@@ -45,6 +48,8 @@ public enum Table
     public static final int LIMIT_BYTES = 320;
     public static final int API_KEY_BYTES = 512;
     public static final int KEY_ROW_BYTES = 176;
+    /** Without its definition and its journal. */
+    public static final int FIX_SESSION_BYTES = 256;
     public static final int REQUEST_KEY_BYTES = 112;
     public static final int ACTION_BYTES = 96;
     public static final int OLD_SYMBOL_BYTES = 112;

@@ -7,11 +7,13 @@ import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.DayStatistics;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Connection;
+import io.gavel.engine.participant.FixSession;
 import io.gavel.engine.participant.UsualReport;
 import io.gavel.engine.table.Words;
 import io.gavel.schema.*;
 import io.gavel.schema.CollarSetEncoder;
 import io.gavel.venue.EventStream;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
@@ -263,6 +265,25 @@ public final class EventEncoder
         putLong(at + OrderDeletedEncoder.orderIdEncodingOffset(), orderId);
         putLong(at + OrderDeletedEncoder.canceledLotsEncodingOffset(), canceledLots);
         putLast(at + OrderDeletedEncoder.instrumentIdEncodingOffset(), instrumentId, 0);
+    }
+
+    /** Says from which FIX session a command comes. The command's first report must follow. */
+    void orderOrigin(final int participantId, final long sessionKey, final DirectBuffer route)
+    {
+        final Layout layout = layouts.get(OrderOriginEncoder.TEMPLATE_ID, OrderOriginEncoder.BLOCK_LENGTH);
+        final int body = begin(layout, OrderOriginEncoder.routeHeaderLength() + route.capacity());
+        final int routeAt = body + layout.blockLength();
+        clear(body + layout.firstBlockLength(), routeAt);
+        putInt(body + OrderOriginEncoder.participantIdEncodingOffset(), participantId);
+        putLong(body + OrderOriginEncoder.sessionKeyEncodingOffset(), sessionKey);
+        putByte(routeAt, route.capacity());
+        route.getBytes(0, array, routeAt + OrderOriginEncoder.routeHeaderLength(), route.capacity());
+    }
+
+    public void fixSessionChanged(final int participantId, final FixSession session)
+    {
+        begin(new FixSessionChangedEncoder()).participantId(participantId).sessionKey(session.key())
+            .compId(session.compId());
     }
 
     public void instrumentAdded(final Instrument instrument)

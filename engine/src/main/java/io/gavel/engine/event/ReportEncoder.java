@@ -10,6 +10,7 @@ import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.UsualReport;
 import io.gavel.engine.trade.Trade;
 import io.gavel.schema.*;
+import io.gavel.venue.Retries;
 import org.agrona.DirectBuffer;
 
 import static io.gavel.engine.event.EventLayouts.PARTIES_AT;
@@ -87,6 +88,19 @@ public final class ReportEncoder
         events.putLong(fieldsEnd, word);
         end = fieldsEnd + 2 + ((int)word & 0xFF);
         return this;
+    }
+
+    /**
+     * Emits OrderOrigin before the report that answers a command with an origin. Readers skip a report that decides
+     * nothing, so that gets none.
+     */
+    public void origin(
+        final int participantId, final long sessionKey, final DirectBuffer route, final RejectReason reason)
+    {
+        if (!Retries.isSentAgain(reason.value()))
+        {
+            events.orderOrigin(participantId, sessionKey, route);
+        }
     }
 
     /** Emits OrderTerms, for readers of the event stream: the connection that sent the terms is not told them. */

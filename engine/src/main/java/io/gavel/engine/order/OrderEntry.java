@@ -75,6 +75,10 @@ public final class OrderEntry
             // is.
             reason = otherClusters.review(reason, command, connection, needs);
         }
+        if (command.hasOrigin())
+        {
+            reports.origin(owner.participantId(), command.originKey(), command.route(), reason);
+        }
         if (NONE != reason)
         {
             reject(command, owner, connection, reason, answer);

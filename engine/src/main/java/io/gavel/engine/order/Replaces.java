@@ -86,6 +86,10 @@ public final class Replaces
         {
             reason = otherClusters.review(reason, command, connection, needs);
         }
+        if (command.hasOrigin() && 0 != command.routeLength())
+        {
+            reports.origin(owner.participantId(), command.originKey(), command.route(), reason);
+        }
         if (NONE != reason)
         {
             answer.set(0, venue.eventSeq() + 1, reason);

@@ -50,6 +50,7 @@ public final class Participants
     private int count;
     private final ApiKeys apiKeys = new ApiKeys(ids);
     private final StaffLogons staff = new StaffLogons();
+    private final FixSessions fixSessions = new FixSessions();
     // The newer client order ids, which are all of them unless only some instruments have begun a new day.
     private IdBlocks idBlocks = new IdBlocks();
     private DayIds dayIds = new DayIds(idBlocks);
@@ -315,6 +316,11 @@ public final class Participants
     public StaffLogons staff()
     {
         return staff;
+    }
+
+    public FixSessions fixSessions()
+    {
+        return fixSessions;
     }
 
     public ApiKeys apiKeys()

@@ -171,6 +171,7 @@ public final class Queries
             case SelfQueryDecoder.TEMPLATE_ID -> onSelfQuery();
             case StaffQueryDecoder.TEMPLATE_ID -> onStaffQuery(message.decode(new StaffQueryDecoder()));
             case ProposalQueryDecoder.TEMPLATE_ID -> onProposalQuery(message.decode(new ProposalQueryDecoder()));
+            case FixSessionQueryDecoder.TEMPLATE_ID -> onFixSessionQuery(message.decode(new FixSessionQueryDecoder()));
             case EpochQueryDecoder.TEMPLATE_ID -> onEpochQuery();
             case InstrumentQueryDecoder.TEMPLATE_ID -> onInstrumentQuery(message.decode(new InstrumentQueryDecoder()));
             case AssetQueryDecoder.TEMPLATE_ID -> onAssetQuery(message.decode(new AssetQueryDecoder()));
@@ -217,6 +218,17 @@ public final class Queries
         }
         send(new ProposalPage(venue.participants().staff().proposals, asker.role(), venue.timeNs())
             .write(query.afterId(), begin(new ProposalReplyEncoder())));
+    }
+
+    // A definition has the hash of a password.
+    private void onFixSessionQuery(final FixSessionQueryDecoder query)
+    {
+        if (Role.OPERATOR != asker.role() && Role.GATEWAY != asker.role())
+        {
+            reject(RejectReason.NOT_PERMITTED);
+            return;
+        }
+        send(new FixSessionPage(venue.participants().fixSessions()).write(query, begin(new FixSessionReplyEncoder())));
     }
 
     private void onPaymentQuery(final PaymentQueryDecoder query)

@@ -54,6 +54,9 @@ public final class Limits
     /** Connections of a participant, each with its own client sequence. */
     public static final int CONNECTIONS_PER_PARTICIPANT_MAX = 16;
 
+    /** FIX sessions, removed ones included. */
+    public static final int FIX_SESSIONS_MAX = 65_536;
+
     /** Payments that hold their traders back until they can be booked. */
     public static final int HOLDS_MAX = 65_536;
 

@@ -5,6 +5,7 @@ import io.gavel.engine.id.SymbolTable;
 import io.gavel.engine.table.Words;
 import io.gavel.schema.*;
 import io.gavel.venue.AdminCommand;
+import io.gavel.venue.FixWire;
 import io.gavel.venue.FundsCodes;
 import io.gavel.venue.Reach;
 import io.gavel.venue.Retries;
@@ -49,6 +50,7 @@ public final class InboundMessage
     // Of the message or its copy: READ_BYTES may be read from there. A read by address takes a tenth of the
     // instructions of one from a buffer.
     private long address = copy.addressOffset();
+    private final UnsafeBuffer route = new UnsafeBuffer(0, 0);
     private DirectBuffer buffer;
     private MessageForm form;
     private int bodyOffset;
@@ -58,6 +60,8 @@ public final class InboundMessage
     private int onBehalfOf;
     private long deadlineNs;
     private int claims;
+    // In the buffer; 0 if the command has no origin.
+    private int originOffset;
     private int attempt;
     private int readPageEnd;
     // Keeps the compiler from leaving the reads out. The value has no meaning.
@@ -97,6 +101,7 @@ public final class InboundMessage
         onBehalfOf = 0;
         deadlineNs = 0;
         claims = 0;
+        originOffset = 0;
         attempt = 0;
         isLengthRight = RejectReason.NONE == form.reason && readTail(end());
     }
@@ -128,13 +133,9 @@ public final class InboundMessage
         {
             return from == bodyLength;
         }
-        if (form.mayHaveClaims && claims < CLAIMS_MAX && bodyLength - from >= Symbols.CLAIM_LENGTH)
+        if (form.mayHaveClaims && bodyLength - from >= Symbols.CLAIM_LENGTH)
         {
-            final int mark = buffer.getInt(bodyOffset + from, ByteOrder.LITTLE_ENDIAN);
-            claims++;
-            final boolean isKnown = Symbols.ASSET_MARK == mark || Symbols.INSTRUMENT_MARK == mark ||
-                Retries.LOOKED_MARK == mark && form.mayClaimLook;
-            return isKnown && readTail(from + Symbols.CLAIM_LENGTH);
+            return 0 == originOffset && readClaim(from);
         }
         final int last = 1 == (bodyLength - from) % Integer.BYTES ? buffer.getByte(bodyOffset + bodyLength - 1) : 0;
         attempt = last > 0 && last <= form.attemptMax ? last : 0;
@@ -148,18 +149,34 @@ public final class InboundMessage
         return end == at || 0 != onBehalfOf;
     }
 
+    private boolean readClaim(final int from)
+    {
+        final int mark = buffer.getInt(bodyOffset + from, ByteOrder.LITTLE_ENDIAN);
+        if (FixWire.ORIGIN_MARK == mark && form.mayHaveOrigin)
+        {
+            originOffset = bodyOffset + from;
+            final int routeLength = routeLength();
+            return routeLength >= 0 && routeLength <= FixWire.ROUTE_BYTES_MAX &&
+                readTail(from + FixWire.originLength(routeLength));
+        }
+        claims++;
+        final boolean isKnown = Symbols.ASSET_MARK == mark || Symbols.INSTRUMENT_MARK == mark ||
+            Retries.LOOKED_MARK == mark && form.mayClaimLook;
+        return isKnown && claims <= CLAIMS_MAX && readTail(from + Symbols.CLAIM_LENGTH);
+    }
+
     // Where the body ends by its own length fields. That may be beyond the bytes that came.
     private int end()
     {
         if (0 == form.clOrdIds)
         {
-            return Kind.ADMIN == form.kind ? endOfGroups() : Kind.QUERY == form.kind ? endOfQuery() : form.blockLength;
+            return Kind.ADMIN == form.kind ? endOfAdminCommand() : endOfOtherMessage();
         }
         final int first = idEnd(form.blockLength);
         return 1 == form.clOrdIds ? first : idEnd(first);
     }
 
-    private int endOfGroups()
+    private int endOfAdminCommand()
     {
         return switch (form.templateId)
         {
@@ -174,23 +191,17 @@ public final class InboundMessage
                 groupEnd(form.blockLength, 0, TakeOverTimersDecoder.TimersDecoder.sbeBlockLength());
             case SetFeeTiersDecoder.TEMPLATE_ID ->
                 groupEnd(form.blockLength, 0, SetFeeTiersDecoder.RatesDecoder.sbeBlockLength());
+            case DefineFixSessionDecoder.TEMPLATE_ID, AdoptFixSessionDecoder.TEMPLATE_ID -> bytesEnd(form.blockLength);
             default -> form.blockLength;
         };
     }
 
-    private int endOfQuery()
+    private int endOfOtherMessage()
     {
         final int at = form.blockLength;
-        if (ApplyCopiesDecoder.TEMPLATE_ID == form.templateId)
-        {
-            final int length =
-                at + Integer.BYTES > bodyLength ? -1 : buffer.getInt(bodyOffset + at, ByteOrder.LITTLE_ENDIAN);
-
-            return length < 0 || length > bodyLength ? Integer.MAX_VALUE / 2 : at + Integer.BYTES + length;
-        }
-
         return switch (form.templateId)
         {
+            case ApplyCopiesDecoder.TEMPLATE_ID, SaveFixSessionDecoder.TEMPLATE_ID -> bytesEnd(at);
             case ApiKeyLookupDecoder.TEMPLATE_ID -> groupEnd(at, 0, ApiKeyLookupDecoder.KeysDecoder.sbeBlockLength());
             case ReceiveFundsDecoder.TEMPLATE_ID -> groupEnd(at, 0, ReceiveFundsDecoder.RowsDecoder.sbeBlockLength());
             case ReceiveDebtsDecoder.TEMPLATE_ID -> groupEnd(at, 0, ReceiveDebtsDecoder.DebtsDecoder.sbeBlockLength());
@@ -198,6 +209,14 @@ public final class InboundMessage
                 groupEnd(at, 0, ReceiveVolumesDecoder.VolumesDecoder.sbeBlockLength());
             default -> at;
         };
+    }
+
+    // Of bytes with their length in front. Beyond the body where they do not fit.
+    private int bytesEnd(final int at)
+    {
+        final int length =
+            at + Integer.BYTES > bodyLength ? -1 : buffer.getInt(bodyOffset + at, ByteOrder.LITTLE_ENDIAN);
+        return length < 0 || length > bodyLength ? Integer.MAX_VALUE / 2 : at + Integer.BYTES + length;
     }
 
     private int idEnd(final int at)
@@ -233,11 +252,11 @@ public final class InboundMessage
 
     /**
      * Whether a whole command has an <i>envelope</i> behind its fields: the participant for whom a gateway sends it, a
-     * deadline, or claims of the symbols that its sender expects behind its ids.
+     * deadline, claims of the symbols that its sender expects behind its ids, or an origin.
      */
     public boolean hasEnvelope()
     {
-        return 0 != (deadlineNs | onBehalfOf | claims);
+        return 0 != (deadlineNs | onBehalfOf | claims | originOffset);
     }
 
     /** Whether the message is a trader's or an admin command, and can be decoded. */
@@ -322,6 +341,34 @@ public final class InboundMessage
             }
         }
         return Long.MAX_VALUE;
+    }
+
+    /** Whether a whole command says from which FIX session it comes. Only then do the next four methods work. */
+    public boolean hasOrigin()
+    {
+        return 0 != originOffset;
+    }
+
+    public long originKey()
+    {
+        return buffer.getLong(originOffset + FixWire.KEY_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    public long originOwner()
+    {
+        return buffer.getLong(originOffset + FixWire.OWNER_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    public int routeLength()
+    {
+        return buffer.getInt(originOffset + FixWire.ROUTE_LENGTH_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Its route, in a view that is valid until the next call. */
+    public DirectBuffer route()
+    {
+        route.wrap(buffer, originOffset + FixWire.ROUTE_OFFSET, routeLength());
+        return route;
     }
 
     /** Whether a whole command has a deadline that lies before a log time. */

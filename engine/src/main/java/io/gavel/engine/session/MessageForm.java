@@ -5,6 +5,7 @@ import io.gavel.schema.*;
 import io.gavel.schema.NewOrderSingleDecoder;
 import io.gavel.venue.AdminCommand;
 import io.gavel.venue.Feature;
+import io.gavel.venue.FixWire;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
@@ -29,6 +30,9 @@ final class MessageForm
         add(ORDER_ENTRY, Kind.ORDER, 0,
             new MassCancelRequestDecoder(), new SetCancelOnDisconnectDecoder(), new SetDeadMansTimerDecoder());
         add(ORDER_ENTRY, Kind.ORDER, 0, new RecordRefusalDecoder());
+        add(ORDER_ENTRY, Kind.ORDER, 0,
+            new TakeFixSessionDecoder(), new SaveFixSessionDecoder(), new FenceFixSessionDecoder());
+        add(ORDER_ENTRY, Kind.QUERY, 0, new FixSessionQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 1, new OrderQueryDecoder(), new ClOrdIdQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0,
             new AccountQueryDecoder(), new AccountListQueryDecoder(), new OpenOrdersQueryDecoder(),
@@ -67,6 +71,7 @@ final class MessageForm
     int attemptMax;
     boolean mayHaveClaims;
     boolean mayClaimLook;
+    boolean mayHaveOrigin;
 
     private long header;
     private SchemaVersion inForce;
@@ -120,6 +125,8 @@ final class MessageForm
         mayHaveClaims = attemptMax > 0 && inForce.number() >= SchemaVersion.numberOf(Feature.SYMBOL_CLAIMS.behaviour());
         mayClaimLook = Kind.ORDER == kind && NewOrderSingleDecoder.TEMPLATE_ID == templateId &&
             inForce.number() >= SchemaVersion.numberOf(Feature.RETRIES_OVER_DAY_END.behaviour());
+        mayHaveOrigin = FixWire.mayHaveOrigin(schemaId, templateId) &&
+            inForce.number() >= SchemaVersion.numberOf(Feature.FIX_SESSIONS.behaviour());
         reason = !isSupported ? RejectReason.UNSUPPORTED_VERSION :
             version.blockLength(schemaId, templateId, shape.blockLength) == blockLength || isOtherForm() ?
             RejectReason.NONE : RejectReason.MALFORMED_COMMAND;

@@ -61,8 +61,9 @@ public final class Throttling
         {
             output.onUsefulCommand(command.onBehalfOf(sender.participantId()));
         }
-        else
+        else if (RejectReason.SESSION_FENCED != reason)
         {
+            // A member can't help it if a gateway has lost his FIX session to another.
             charge(sender, command);
         }
     }

@@ -38,7 +38,8 @@ public final class BusinessHash implements SnapshotOutput
                 SnapshotRunsDecoder.TEMPLATE_ID, SnapshotTradeEpochsDecoder.TEMPLATE_ID,
                 SnapshotPassDecoder.TEMPLATE_ID, SnapshotEmergencyDecoder.TEMPLATE_ID,
                 SnapshotLooseningDecoder.TEMPLATE_ID, SnapshotProposalDecoder.TEMPLATE_ID,
-                SnapshotAfterRestoreDecoder.TEMPLATE_ID, SnapshotEndDecoder.TEMPLATE_ID ->
+                SnapshotAfterRestoreDecoder.TEMPLATE_ID, SnapshotFixOwnerDecoder.TEMPLATE_ID,
+                SnapshotEndDecoder.TEMPLATE_ID ->
             {
             }
             default -> value = StateHash.hash(buffer, offset, length, value);

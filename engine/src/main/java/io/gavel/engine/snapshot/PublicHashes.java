@@ -10,6 +10,7 @@ import io.gavel.schema.SnapshotClOrdIdsDecoder;
 import io.gavel.schema.SnapshotCopyDecoder;
 import io.gavel.schema.SnapshotEarlierIdsDecoder;
 import io.gavel.schema.SnapshotEndDecoder;
+import io.gavel.schema.SnapshotFixSessionDecoder;
 import io.gavel.schema.SnapshotIdTableDecoder;
 import io.gavel.schema.SnapshotKeptItemDecoder;
 import io.gavel.schema.SnapshotOutcomesDecoder;
@@ -106,6 +107,7 @@ public final class PublicHashes implements SnapshotOutput
                 blankRows(length, SnapshotOutcomesDecoder.OutcomesDecoder.resultIdEncodingOffset(), Long.BYTES);
             case SnapshotPaymentTracesDecoder.TEMPLATE_ID ->
                 blankRows(length, SnapshotPaymentTracesDecoder.RowsDecoder.nameHashEncodingOffset(), 2 * Long.BYTES);
+            case SnapshotFixSessionDecoder.TEMPLATE_ID -> blankDefinition(length);
             case SnapshotReportsDecoder.TEMPLATE_ID -> blankReports(length);
             default ->
             {
@@ -120,6 +122,12 @@ public final class PublicHashes implements SnapshotOutput
         {
             blank(at + fieldOffset, bytes);
         }
+    }
+
+    private void blankDefinition(final int length)
+    {
+        final int at = BODY + header.blockLength() + SnapshotFixSessionDecoder.definitionHeaderLength();
+        blank(at, Math.max(0, length - at));
     }
 
     private void blankReports(final int length)

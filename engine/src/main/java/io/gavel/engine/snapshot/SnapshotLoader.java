@@ -70,6 +70,7 @@ public final class SnapshotLoader
     private final OrderRows orderRows;
     private final TierRecords tiers;
     private final StaffRecords staff;
+    private final FixRecords fixSessions;
     private final FundingRecords funding;
     private final ShardRecords shards;
     private final UsedIdsLoader usedIds;
@@ -96,6 +97,7 @@ public final class SnapshotLoader
         orderRows = new OrderRows(venue);
         tiers = new TierRecords(venue);
         staff = new StaffRecords(venue.participants().staff());
+        fixSessions = new FixRecords(venue.participants().fixSessions());
         funding = new FundingRecords(venue);
         shards = new ShardRecords(venue);
     }
@@ -248,6 +250,8 @@ public final class SnapshotLoader
             case SnapshotFundsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotFundsDecoder()));
             case SnapshotNextIdDecoder.TEMPLATE_ID -> loadNextId();
             case SnapshotIdentityChecksDecoder.TEMPLATE_ID -> loadIdentityChecks();
+            case SnapshotFixSessionDecoder.TEMPLATE_ID -> fixSessions.load(read(new SnapshotFixSessionDecoder()));
+            case SnapshotFixOwnerDecoder.TEMPLATE_ID -> fixSessions.load(read(new SnapshotFixOwnerDecoder()));
             default -> require(false, "a known section", section);
         }
     }

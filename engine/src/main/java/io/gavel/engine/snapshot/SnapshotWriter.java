@@ -169,6 +169,7 @@ public final class SnapshotWriter extends RecordWriter
         new TierRecords(venue).write(this, tables, sections);
         writeNextIds();
         sections.accept(tables.owners::writeIdentityChecks);
+        new FixRecords(venue.participants().fixSessions()).write(this);
         // A frozen snapshot must not be kept from the collector.
         output(null);
     }
