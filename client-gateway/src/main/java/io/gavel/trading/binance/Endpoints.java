@@ -84,7 +84,7 @@ final class Endpoints
         open("klines", "klines", any -> 2, market::klines);
         open("uiKlines", "uiKlines", any -> 2, market::klines);
         open("avgPrice", "avgPrice", any -> 2, market::averagePrice);
-        open("ticker/24hr", "ticker.24hr", oneOrAll(2, 80), new Tickers(market, symbols)::answer);
+        open("ticker/24hr", "ticker.24hr", oneOrAll(2, 80), new Tickers(market)::answer);
         open("ticker/price", "ticker.price", oneOrAll(2, 4), market::prices);
         open("ticker/bookTicker", "ticker.book", oneOrAll(2, 4),
             request -> market.tickers(request, MarketAnswers::bookTicker));

@@ -11,11 +11,11 @@ import java.util.stream.Stream;
 
 /**
  * What a symbol has traded in the last 24 hours. The window begins at a whole minute, so it is up to a minute longer.
- * It is made of the minutes before its first whole hour, and of the hours from there on.
+ * A stream makes it of the minutes before its first whole hour, and of the hours from there on.
  *
  * @param startSeconds since 1970.
  * @param priceBefore  the last price before the window; 0 for none.
- * @param minutes      the sum of those minutes.
+ * @param minutes      the sum of all that is not in the hours.
  * @param hours        candles, oldest first.
  */
 record LastDay(long startSeconds, BigDecimal priceBefore, Kline minutes, List<Kline> hours)
@@ -36,13 +36,14 @@ record LastDay(long startSeconds, BigDecimal priceBefore, Kline minutes, List<Kl
         return HOUR.endOf(startSeconds - 1);
     }
 
-    /** @param minutes candles from the minute before the window on. */
+    /** @param minutes candles that reach back before the window, where the symbol had a price by then. */
     static LastDay of(final long startSeconds, final Collection<JsonNode> minutes, final Collection<JsonNode> hours)
     {
         final List<Kline> all = MINUTE.join(minutes);
-        final boolean hasPriceBefore = !all.isEmpty() && all.get(0).start() < startSeconds;
+        final BigDecimal priceBefore = all.stream().filter(minute -> minute.start() < startSeconds)
+            .map(Kline::close).reduce(BigDecimal.ZERO, (older, newer) -> newer);
 
-        return new LastDay(startSeconds, hasPriceBefore ? all.get(0).close() : BigDecimal.ZERO,
+        return new LastDay(startSeconds, priceBefore,
             Kline.sum(all.stream().filter(minute -> minute.start() >= startSeconds)), HOUR.join(hours));
     }
 
@@ -59,7 +60,7 @@ record LastDay(long startSeconds, BigDecimal priceBefore, Kline minutes, List<Kl
         return new LastDay(startSeconds, priceBefore, minutes, List.copyOf(byStart.values()));
     }
 
-    /** Without a trade, its prices are the last one before, or 0. */
+    /** Without a trade, its prices have no meaning. */
     Kline sum()
     {
         return Kline.sum(Stream.concat(Stream.of(minutes), hours.stream()));

@@ -109,9 +109,10 @@ final class MarketAnswers
     private static Kline figures(final LastDay window, final JsonNode quote)
     {
         final Kline day = window.sum();
-        final BigDecimal last = decimal(quote, "last");
+        final BigDecimal quoted = decimal(quote, "last");
+        final BigDecimal last = 0 == quoted.signum() ? window.priceBefore() : quoted;
 
-        return day.trades() > 0 || 0 == last.signum() ? day : new Kline(
+        return day.trades() > 0 ? day : new Kline(
             day.interval(), day.start(), last, last, last, last, day.volume(), day.quoteVolume(), 0, day.details());
     }
 

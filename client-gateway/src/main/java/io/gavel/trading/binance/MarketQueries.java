@@ -146,6 +146,23 @@ final class MarketQueries
             LastDay.of(startSeconds, rows(first.get("candles")).toList(), rows(fresh(rest).get("candles")).toList()));
     }
 
+    /** The same for many of the venue's symbols, by symbol. These windows can't take a stream's newer hours. */
+    CompletableFuture<Map<String, LastDay>> lastDays(final List<String> wanted, final long startSeconds)
+    {
+        return get("/v1/marketdata/summaries?startTime=" + Math.max(0, startSeconds) + "&symbols=" +
+            encoded(String.join(",", wanted))).thenApply(answer ->
+            {
+                final Map<String, LastDay> windows = rows(fresh(answer).get("summaries")).collect(Collectors.toMap(
+                    summary -> summary.get("symbol").asString(),
+                    summary -> LastDay.of(startSeconds, rows(summary.get("candles")).toList(), List.of())));
+                if (!windows.keySet().containsAll(wanted))
+                {
+                    throw unavailable("it is behind the venue. Try again.");
+                }
+                return windows;
+            });
+    }
+
     CompletableFuture<?> averagePrice(final Parameters request)
     {
         return get("averages", symbols.of(request), "window=5m&interval=1s&limit=1").thenApply(answer ->

@@ -65,6 +65,7 @@ public final class ShardedQueries
             QUOTES, this::quotes,
             "/v1/status", this::status,
             OF_QUERY + "corporateActions", new JoinedActions(gateways, this)::answer,
+            OF_QUERY + "summaries", new JoinedSummaries(gateways, this)::answer,
             ALERTS, request -> byId(request, "alerts", "alertId"),
             ALERTS + "/triggers", request -> !request.text("after").contains(",") ?
             new JoinedTriggers(gateways, this, request).answer() : byId(request, "triggers", "triggerId"));

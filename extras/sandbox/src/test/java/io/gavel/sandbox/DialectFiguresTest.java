@@ -11,13 +11,22 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import static io.gavel.sandbox.ShardedVenue.accepted;
@@ -114,18 +123,54 @@ class DialectFiguresTest
         assertEquals("5 515", takerVolumes("1m"));
     }
 
-    @Test
-    void shouldGiveTheTickersOfManySymbols()
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void shouldGiveTheTickersOfManySymbols(final int shards)
     {
-        start(Sandbox.start());
-        for (int i = 1; i < 300; i++)
+        start(1 == shards ? Sandbox.start() : Sandbox.startWithShards(Sandbox.START, 0, shards));
+        final List<String> symbols = IntStream.range(0, 250).mapToObj(number -> "S" + number).toList();
+        symbols.forEach(symbol -> sandbox.list(Market.of(symbol)));
+        final Trader carl = sandbox.trader("carl");
+        final Trader dora = sandbox.trader("dora");
+        final SplittableRandom random = new SplittableRandom(Long.getLong("tickers.seed", 1));
+        final Map<String, List<Deal>> deals = new HashMap<>();
+        // Those of the first round are before the window.
+        for (int round = 0; round < 4; round++)
         {
-            sandbox.list(Market.of("S" + i));
+            for (int i = 0; i < 150; i++)
+            {
+                final String symbol = symbols.get(random.nextInt(symbols.size()));
+                final Deal deal = new Deal(round > 0, random.nextInt(90, 110), random.nextInt(1, 10));
+                accepted(carl.place(NewOrder.limit(symbol, Side.SELL, deal.quantity, Long.toString(deal.price))));
+                accepted(dora.place(NewOrder.limit(symbol, Side.BUY, deal.quantity, Long.toString(deal.price))));
+                deals.computeIfAbsent(symbol + "USD", any -> new ArrayList<>()).add(deal);
+            }
+            sandbox.clock().advance(Duration.ofHours(7));
         }
-        trade(Side.BUY, 2, "100");
+        final Map<String, String> expected = Stream.concat(Stream.of("AAPL"), symbols.stream())
+            .map(each -> each + "USD")
+            .collect(Collectors.toMap(name -> name, name -> naiveTicker(deals.getOrDefault(name, List.of()))));
 
-        await().atMost(Duration.ofMinutes(1)).until(() -> 300 == get("ticker/24hr").size());
-        assertEquals("2", numbers(get("ticker/24hr").get(0), "volume"));
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertEquals(expected, get("ticker/24hr")
+            .valueStream()
+            .collect(Collectors.toMap(each -> each.get("symbol").asString(), each -> numbers(each, TICKER)))));
+    }
+
+    private record Deal(boolean isInWindow, long price, long quantity)
+    {
+    }
+
+    private static String naiveTicker(final List<Deal> all)
+    {
+        final long before =
+            all.reversed().stream().filter(deal -> !deal.isInWindow).mapToLong(Deal::price).findFirst().orElse(0);
+        final List<Deal> deals = all.stream().filter(Deal::isInWindow).toList();
+        final List<Long> prices = deals.isEmpty() ? List.of(before) : deals.stream().map(Deal::price).toList();
+
+        return LongStream.of(prices.getFirst(), Collections.max(prices), Collections.min(prices), prices.getLast(),
+            deals.stream().mapToLong(Deal::quantity).sum(),
+            deals.stream().mapToLong(deal -> deal.price * deal.quantity).sum(), deals.size(), before,
+            prices.getLast() - prices.getFirst()).mapToObj(Long::toString).collect(Collectors.joining(" "));
     }
 
     @Test

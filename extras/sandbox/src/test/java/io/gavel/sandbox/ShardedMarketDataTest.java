@@ -306,6 +306,10 @@ class ShardedMarketDataTest
         done(sandbox.operator().corporateActions().split("AAA", 2, 1, CorporateActionDesk.Payment.NONE, 1));
         sandbox.clock().catchUp();
         assertEquals(List.of("5.00", "7.00", "3.00", "3.00", "30", "5"), hour(candles + "adjusted=true&"));
+        final JsonNode ticker = get("/api/v3/ticker/24hr?symbol=AAAUSD");
+        assertEquals(List.of("5.00", "7.00", "3.00", "3.00", "30", "5"),
+            Stream.of("openPrice", "highPrice", "lowPrice", "lastPrice", "volume", "count")
+                .map(name -> ticker.get(name).asString()).toList());
     }
 
     private List<String> hour(final String candles)

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -27,6 +28,9 @@ import java.util.stream.LongStream;
 /** Answers questions from the history, all of one question as of the same commit. For one thread. */
 public final class HistoryReader
 {
+    /** The longest period of a {@link #summary}. */
+    public static final long SUMMARY_SECONDS_MAX = TimeUnit.DAYS.toSeconds(2);
+
     /** Columns of a candle. */
     static final String CANDLE = "time, open, high, low, close, volume, notional_high, notional_low, trades, " +
         "volume_carry, notional_high_carry, " + DetailColumns.NAMES;
@@ -40,6 +44,8 @@ public final class HistoryReader
         Long.MAX_VALUE + ")";
 
     private final Connection connection;
+    // For what a question about many symbols asks again and again.
+    private final Sql sql;
 
     // Null where each instrument is read by itself.
     private final Succession succession;
@@ -68,12 +74,13 @@ public final class HistoryReader
 
     HistoryReader(final Connection connection)
     {
-        this(connection, null, Splits.NONE);
+        this(Sql.caching(connection).failingWith("cannot read the history"), null, Splits.NONE);
     }
 
-    private HistoryReader(final Connection connection, final Succession succession, final Splits splits)
+    private HistoryReader(final Sql sql, final Succession succession, final Splits splits)
     {
-        this.connection = connection;
+        this.sql = sql;
+        connection = sql.connection();
         this.succession = succession;
         this.splits = splits;
     }
@@ -81,21 +88,26 @@ public final class HistoryReader
     /** A reader that answers for the newest of these instruments with the trades of all, counted in their units. */
     public HistoryReader of(final Succession instruments)
     {
-        return new HistoryReader(connection, OutsideRows.numbered(connection, instruments), Splits.NONE);
+        return new HistoryReader(sql, OutsideRows.numbered(connection, instruments), Splits.NONE);
     }
 
     /** A reader whose candles of an instrument count in the shares after all its splits. */
     public HistoryReader adjusted(final int instrumentId)
     {
-        return Sql.call("cannot read the splits", () ->
-            new HistoryReader(connection, succession,
-                Splits.read(connection, sources(instrumentId).stream().map(Source::instrumentId).toList())));
+        return new HistoryReader(
+            sql, succession, Splits.read(sql, sources(instrumentId).stream().map(Source::instrumentId).toList()));
     }
 
     /** The splits by which {@link #adjusted(int)} converts. */
     public List<Split> splits(final int instrumentId)
     {
-        return adjusted(instrumentId).splits.list();
+        return adjusted(instrumentId).splits();
+    }
+
+    /** The splits by which this reader converts. */
+    public List<Split> splits()
+    {
+        return splits.list();
     }
 
     /** The newest splits and dividends that have ended, newest first. */
@@ -178,6 +190,38 @@ public final class HistoryReader
         });
     }
 
+    /**
+     * The last minute with a trade before a period, if there is one. Then all trades of the period as one candle, or as
+     * one of each instrument that has had the symbol. Such a candle has the time of its first minute with a trade.
+     */
+    public List<Candle> summary(final int instrumentId, final long fromSeconds, final long toSeconds)
+    {
+        final boolean isSplit = splits().stream().anyMatch(split -> split.minuteSeconds >= fromSeconds);
+
+        return Sql.call("cannot read candles", () ->
+        {
+            final List<Candle> candles = new ArrayList<>();
+            Optional.ofNullable(newest(instrumentId, CandleInterval.MINUTE, fromSeconds)).ifPresent(candles::add);
+            for (final Source source : sources(instrumentId))
+            {
+                final Optional<Candle> sum =
+                    isSplit ? Optional.empty() : MinuteSums.of(sql, source.instrumentId, fromSeconds, toSeconds);
+                candles.add(sum.isPresent() ?
+                    sum.get().times(source.ticks, source.lots) : sumOfEach(source, fromSeconds, toSeconds));
+            }
+            candles.removeIf(candle -> 0 == candle.trades());
+            return candles;
+        });
+    }
+
+    private Candle sumOfEach(final Source source, final long fromSeconds, final long toSeconds) throws SQLException
+    {
+        return Sql.list(connection, row -> stored(source, HistoryWriter.MINUTE, row), "SELECT " + CANDLE +
+            " FROM candle WHERE instrument_id = ? AND seconds = ? AND time >= ? AND time < ? AND trades > 0 " +
+            "ORDER BY time, date", source.instrumentId, HistoryWriter.MINUTE, fromSeconds, toSeconds)
+            .stream().reduce(Candle::followedBy).orElse(Candle.empty(fromSeconds, 0));
+    }
+
     /** The start of the first candle of a time that has a trade; the end of the time where there is none. */
     private long firstTraded(final int instrumentId, final CandleInterval interval, final long fromSeconds,
         final long toSeconds) throws SQLException
@@ -193,13 +237,14 @@ public final class HistoryReader
 
     /** Of each source, the time of the first stored candle with a trade that fits a condition with an order. */
     private List<Long> tradedTimes(final int instrumentId, final CandleInterval interval, final String condition,
-        final long seconds) throws SQLException
+        final long seconds)
     {
         final List<Long> times = new ArrayList<>();
         for (final Source source : sources(instrumentId))
         {
-            times.addAll(Sql.numbers(connection, "SELECT time FROM candle WHERE instrument_id = ? AND seconds = ? " +
-                "AND trades > 0 AND " + condition + " LIMIT 1", source.instrumentId, partSeconds(interval), seconds));
+            times.addAll(sql.list(row -> row.getLong(1), "SELECT time FROM candle WHERE instrument_id = ? AND " +
+                "seconds = ? AND trades > 0 AND " + condition + " LIMIT 1", source.instrumentId, partSeconds(interval),
+                seconds));
         }
         return times;
     }

@@ -62,12 +62,12 @@ final class Splits
         Sql.update(connection, "DELETE FROM trade_split WHERE event_seq > ?", eventSeq);
     }
 
-    static Splits read(final Connection connection, final List<Integer> instrumentIds) throws SQLException
+    static Splits read(final Sql sql, final List<Integer> instrumentIds)
     {
         final List<Split> all = new ArrayList<>();
         for (final int id : instrumentIds)
         {
-            all.addAll(Sql.list(connection, row -> new Split(
+            all.addAll(sql.list(row -> new Split(
                 id, row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getInt(5), row.getInt(6)),
                 "SELECT match_id, minute_time, day_time, day_trades, new_shares, old_shares FROM trade_split " +
                 "WHERE instrument_id = ?", id));

@@ -56,8 +56,8 @@ final class MarketDataRoutes
     private static final int HISTORY_MAX = 1_000;
     // Far behind any date, and far from where sums of times would overflow.
     static final long TIME_MAX = 1L << 40;
-    private static final long HISTORY_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long HISTORY_TIMEOUT_SECONDS = 10;
+    static final long HISTORY_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
+    static final long HISTORY_TIMEOUT_SECONDS = 10;
 
     private final Republisher republisher;
     private final FeedCounters counters;
@@ -130,6 +130,7 @@ final class MarketDataRoutes
             Route.get("/v1/marketdata/trades", this::trades),
             Route.get("/v1/marketdata/candles", this::candles),
             Route.get("/v1/marketdata/averages", this::averages),
+            Route.get("/v1/marketdata/summaries", new SummariesRoute(republisher, settings.staleMaxMs())::answer),
             Route.get("/v1/marketdata/auctions", this::auctions),
             Route.get("/v1/marketdata/statistics", this::statistics),
             Route.get("/v1/marketdata/corporateActions", new CorporateActionsRoute(republisher)::answer),
@@ -585,16 +586,21 @@ final class MarketDataRoutes
         {
             if (null != splits)
             {
-                json.writeNumberProperty("instrumentId", instrumentId);
-                Json.objects(json, "splits", splits, split ->
-                {
-                    json.writeNumberProperty("instrumentId", split.instrumentId());
-                    json.writeNumberProperty("time", split.minuteSeconds());
-                    json.writeNumberProperty("newShares", split.newShares());
-                    json.writeNumberProperty("oldShares", split.oldShares());
-                });
+                writePart(json, instrumentId, splits);
             }
         }
+    }
+
+    static void writePart(final JsonGenerator json, final int instrumentId, final List<HistoryReader.Split> splits)
+    {
+        json.writeNumberProperty("instrumentId", instrumentId);
+        Json.objects(json, "splits", splits, split ->
+        {
+            json.writeNumberProperty("instrumentId", split.instrumentId());
+            json.writeNumberProperty("time", split.minuteSeconds());
+            json.writeNumberProperty("newShares", split.newShares());
+            json.writeNumberProperty("oldShares", split.oldShares());
+        });
     }
 
     /** Asks the history for a page of rows, up to the venue's time, as soon as it has the market's last event. */
@@ -665,7 +671,7 @@ final class MarketDataRoutes
             .orTimeout(HISTORY_TIMEOUT_SECONDS, TimeUnit.SECONDS).exceptionally(MarketDataRoutes::unanswered);
     }
 
-    private static <T> T unanswered(final Throwable error)
+    static <T> T unanswered(final Throwable error)
     {
         if (error instanceof RejectedExecutionException)
         {

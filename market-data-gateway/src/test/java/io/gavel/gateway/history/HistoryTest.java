@@ -367,6 +367,42 @@ class HistoryTest
         assertEquals(candle(MIDNIGHT, 300, 300, 300, 300, 20, 6_000, 1), read(days).get(0));
     }
 
+    /** The largest size is beyond what the database adds up. The split is within some of the periods. */
+    @ParameterizedTest
+    @ValueSource(longs = {100, 1L << 58})
+    void shouldSumUpAPeriodAsItsMinutesDo(final long lotsMax) throws SQLException
+    {
+        final SplittableRandom random = new SplittableRandom(Long.getLong("summary.seed", 1));
+        long seconds = 0;
+        for (int i = 0; i < 200; i++)
+        {
+            seconds += random.nextInt(100);
+            events.at(FIRST + seconds * SECOND_NS).executed(AAPL, 1, random.nextBoolean() ? Side.BUY : Side.SELL,
+                random.nextLong(90, 110), random.nextLong(1, lotsMax), 1).executed(MSFT, 2, Side.BUY, 5, 5, 1);
+            if (50 == i)
+            {
+                events.adjusted(AAPL, 50, 2, 1);
+            }
+        }
+        write();
+        final List<Candle> minutes =
+            read(reader -> reader.adjusted(AAPL).candles(AAPL, CandleInterval.MINUTE, 0, START + 30_000, 1_000)).rows()
+            .stream().filter(minute -> minute.trades() > 0).toList();
+
+        for (long start = START; start < START + seconds + 600; start += 300)
+        {
+            final long from = start;
+            final long to = from + 60L * random.nextInt(100);
+            final Stream<Candle> before =
+                minutes.reversed().stream().filter(minute -> minute.timeSeconds() < from).limit(1);
+            final Stream<Candle> within = minutes.stream()
+                .filter(minute -> minute.timeSeconds() >= from && minute.timeSeconds() < to)
+                .reduce(Candle::followedBy).stream();
+            assertEquals(Stream.concat(before, within).toList(),
+                read(reader -> reader.adjusted(AAPL).summary(AAPL, from, to)));
+        }
+    }
+
     @Test
     void shouldKeepTheEndedDividendsThatARestoreLeaves() throws SQLException
     {

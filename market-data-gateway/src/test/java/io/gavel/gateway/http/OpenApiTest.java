@@ -91,7 +91,8 @@ class OpenApiTest
                 return;
             }
             final HttpResponse<String> answer = rig.get(
-                path.getKey().replace("{symbol}", "AAPL") + "?symbol=AAPL&statistics=1",
+                path.getKey().replace("{symbol}", "AAPL") +
+                "?symbol=AAPL&symbols=AAPL&statistics=1&startTime=1580371200",
                 "Authorization", "Bearer " + GatewayRig.TOKEN);
             assertEquals(200, answer.statusCode(), answer.body());
             assertFits("/paths/" + path.getKey().replace("/", "~1") +

@@ -154,6 +154,18 @@ class RestTest
     }
 
     @Test
+    void shouldSumUpTheSymbolsThatItKnows()
+    {
+        final JsonNode summaries =
+            rig.json("/v1/marketdata/summaries?symbols=MSFT,NOPE,AAPL&startTime=1580371200").get("summaries");
+
+        assertEquals(List.of("AAPL", "MSFT"), summaries.findValuesAsString("symbol"));
+        assertEquals(rig.json("/v1/marketdata/candles?symbol=AAPL&details=true").get("candles"),
+            summaries.get(0).get("candles"));
+        assertTrue(summaries.get(1).get("candles").isEmpty());
+    }
+
+    @Test
     void shouldTellItsStatus()
     {
         final JsonNode status = rig.json("/v1/status");
@@ -185,6 +197,10 @@ class RestTest
         "/v1/marketdata/trades?symbol=AAPL&limit=1001, 400, INVALID_PARAMETER, limit '1001' is out of range",
         "/v1/marketdata/trades?symbol=NOPE, 404, UNKNOWN_SYMBOL, no instrument",
         "/v1/marketdata/candles?symbol=AAPL&interval=2m, 400, INVALID_PARAMETER, interval is not known",
+        "/v1/marketdata/summaries?startTime=0, 400, INVALID_PARAMETER, expected 1 to 100",
+        "/v1/marketdata/summaries?symbols=AAPL, 400, INVALID_PARAMETER, startTime is missing",
+        "/v1/marketdata/summaries?symbols=AAPL&startTime=61, 400, INVALID_PARAMETER, of a whole minute",
+        "/v1/marketdata/summaries?symbols=AAPL&startTime=0&endTime=172801, 400, INVALID_PARAMETER, out of range",
         "/v1/marketdata/averages?symbol=AAPL&window=2m, 400, INVALID_PARAMETER, window is not known",
         "/v1/marketdata/averages?symbol=AAPL&interval=1d, 400, INVALID_PARAMETER, expected 1s to 15m",
         "/v1/marketdata/candles?symbol=AAPL&startTime=-1, 400, INVALID_PARAMETER, startTime '-1' is out of range",
