@@ -163,10 +163,12 @@ final class Portfolio
         return Orders.submit(caller, request);
     }
 
-    private static CompletableFuture<List<Position>> bought(final Caller caller)
+    private static CompletableFuture<Map<Listing, Position>> bought(final Caller caller)
     {
         return caller.lookups().read(
-            caller.participantId(), records -> records.positions(caller.participantId(), caller.accountId()));
+            caller.participantId(), records -> records.positions(caller.participantId(), caller.accountId()))
+            .thenApply(all -> all.stream()
+                .collect(Collectors.toMap(Position::instrument, each -> each, (first, other) -> first)));
     }
 
     private static CompletableFuture<Holding> holding(final Caller caller, final Parameters url)
@@ -201,12 +203,11 @@ final class Portfolio
             });
     }
 
-    private static ObjectNode json(final Holding holding, final List<Position> bought)
+    private static ObjectNode json(final Holding holding, final Map<Listing, Position> bought)
     {
         final Listing instrument = holding.state().instrument();
         final BigDecimal qty = holding.balance().balance();
-        final Position position =
-            bought.stream().filter(each -> instrument.equals(each.instrument())).findAny().orElse(null);
+        final Position position = bought.get(instrument);
         // What was deposited has no known cost, so only what was bought here can show a gain.
         final BigDecimal gain = null == position ? BigDecimal.ZERO : null == position.averageEntryPrice() ? null :
             holding.price().subtract(position.averageEntryPrice()).multiply(position.quantity().min(qty));

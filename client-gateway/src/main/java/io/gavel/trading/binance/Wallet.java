@@ -143,17 +143,21 @@ final class Wallet
     CompletableFuture<?> coins(final Key key, final Parameters request)
     {
         final CompletableFuture<Map<Integer, FundedAsset>> terms = funded(key);
-        return listings.assets().thenCompose(assets -> lookups.account(key.participantId(), 0).thenCombine(terms,
-            (account, funded) -> assets.stream().map(asset ->
-            {
-                final Account.Balance balance = account.balance(asset.symbol());
-                final FundedAsset open = funded.get(asset.assetId());
-                return object("coin", asset.symbol(), "name", asset.symbol(), "free", balance.available(),
-                    "locked", balance.held(), "freeze", "0", "withdrawing", "0", "ipoing", "0", "ipoable", "0",
-                    "storage", "0", "isLegalMoney", false, "trading", true, "depositAllEnable", null != open,
-                    "withdrawAllEnable", paysOut(open),
-                    "networkList", null == open ? List.of() : List.of(network(open)));
-            }).toList()));
+        final CompletableFuture<Map<String, Account.Balance>> balances = lookups.account(key.participantId(), 0)
+            .thenApply(account -> account.balances().stream()
+                .collect(Collectors.toMap(each -> each.asset().symbol(), each -> each, (first, other) -> first)));
+        return listings.assets().thenCompose(assets -> balances.thenCombine(terms, (owned, funded) -> assets.stream()
+            .map(asset -> coin(asset, owned.getOrDefault(asset.symbol(),
+                new Account.Balance(asset, BigDecimal.ZERO, BigDecimal.ZERO)), funded.get(asset.assetId()))).toList()));
+    }
+
+    /** {@code open} is null for an asset without a custodian. */
+    private static Object coin(final Asset asset, final Account.Balance balance, final FundedAsset open)
+    {
+        return object("coin", asset.symbol(), "name", asset.symbol(), "free", balance.available(),
+            "locked", balance.held(), "freeze", "0", "withdrawing", "0", "ipoing", "0", "ipoable", "0",
+            "storage", "0", "isLegalMoney", false, "trading", true, "depositAllEnable", null != open,
+            "withdrawAllEnable", paysOut(open), "networkList", null == open ? List.of() : List.of(network(open)));
     }
 
     /** The assets that have a custodian, by their ids. */
