@@ -13,8 +13,11 @@ import io.gavel.schema.RejectReason;
 import io.gavel.schema.TransferredDecoder;
 import org.agrona.DirectBuffer;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
 
@@ -47,6 +50,7 @@ final class StreamModel
     private final Map<RejectReason, Long> rejections = new EnumMap<>(RejectReason.class);
     private final int shardId;
     private final GatewayReports gatewayReports;
+    private final List<Consumer<ExecutionReportDecoder>> reportWatchers = new ArrayList<>();
     private long lastStateHash;
 
     /** Of a venue without shards. */
@@ -149,8 +153,14 @@ final class StreamModel
         }
     }
 
+    void watchReports(final Consumer<ExecutionReportDecoder> watcher)
+    {
+        reportWatchers.add(watcher);
+    }
+
     private void onReport(final ExecutionReportDecoder event)
     {
+        reportWatchers.forEach(watcher -> watcher.accept(event));
         answers.onReport(event);
         orders.onReport(event);
         rejections.merge(event.rejectReason(), 1L, Long::sum);

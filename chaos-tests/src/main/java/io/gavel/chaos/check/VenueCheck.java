@@ -13,6 +13,7 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.remote.NodeStatus;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.watch.StateHash;
+import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Members;
 import tools.jackson.databind.JsonNode;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
@@ -90,6 +92,12 @@ public final class VenueCheck implements AutoCloseable
     public Witness witness()
     {
         return witness;
+    }
+
+    /** Shows the watcher each ExecutionReport of shard 0 that a check reads from now on. */
+    public void watchReports(final Consumer<ExecutionReportDecoder> watcher)
+    {
+        shards.getFirst().model.watchReports(watcher);
     }
 
     /**

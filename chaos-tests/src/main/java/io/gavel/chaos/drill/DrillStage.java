@@ -9,6 +9,7 @@ import io.gavel.itch.receiver.ItchBooks;
 import io.gavel.ops.remote.NodeStatus;
 import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.LocalVenue;
+import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.RejectReason;
 
 import java.io.IOException;
@@ -194,6 +195,12 @@ public final class DrillStage
         load().trade();
     }
 
+    /** Shows each ExecutionReport of shard 0 to a check of this drill's own, as the venue's checks read them. */
+    public void watchReports(final Consumer<ExecutionReportDecoder> watcher)
+    {
+        venue.check().watchReports(watcher);
+    }
+
     /** Counts what a check of this drill's own has found. */
     public void count(final Violations found)
     {
@@ -238,7 +245,8 @@ public final class DrillStage
         load().trade();
     }
 
-    void restAndCheck() throws Exception
+    /** As {@link #checkVenue}, but the load stays at rest. */
+    public void restAndCheck() throws Exception
     {
         final VenueCheck.Result result = venue.check().check();
         checked = checked == null ? result : checked.followedBy(result);

@@ -7,6 +7,7 @@ import quickfix.CompositeLogFactory;
 import quickfix.ConfigError;
 import quickfix.DefaultMessageFactory;
 import quickfix.FieldNotFound;
+import quickfix.FileLogFactory;
 import quickfix.FixVersions;
 import quickfix.Initiator;
 import quickfix.InvalidMessage;
@@ -26,6 +27,7 @@ import quickfix.field.OrdType;
 import quickfix.field.OrderQty;
 import quickfix.field.Password;
 import quickfix.field.Price;
+import quickfix.field.ResetSeqNumFlag;
 import quickfix.field.Side;
 import quickfix.field.Symbol;
 import quickfix.field.Text;
@@ -38,10 +40,10 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import quickfix.field.ResetSeqNumFlag;
 
 /** An unmodified QuickFIX/J initiator with one session. It connects again whenever it has no connection. */
 public final class FixInitiator implements AutoCloseable
@@ -81,6 +83,11 @@ public final class FixInitiator implements AutoCloseable
     public interface Listener
     {
         void onMessage(Message message) throws FieldNotFound;
+
+        /** The engine has a new connection. */
+        default void onLogonSent()
+        {
+        }
     }
 
     /**
@@ -90,11 +97,11 @@ public final class FixInitiator implements AutoCloseable
      */
     public FixInitiator(final Logon logon, final boolean isCareful, final Listener listener)
     {
-        this(logon, isCareful, false, listener);
+        this(logon, isCareful, Map.of(), listener);
     }
 
-    /** With {@code sendsNextExpected}, its Logon asks for missed messages by NextExpectedMsgSeqNum (789). */
-    FixInitiator(final Logon logon, final boolean isCareful, final boolean sendsNextExpected, final Listener listener)
+    /** With further settings of the engine, which take the place of the usual ones. */
+    FixInitiator(final Logon logon, final boolean isCareful, final Map<String, ?> more, final Listener listener)
     {
         this.logon = logon;
         this.listener = listener;
@@ -120,14 +127,16 @@ public final class FixInitiator implements AutoCloseable
         settings.setString(id, Session.SETTING_APP_DATA_DICTIONARY, "FIX50SP2.xml");
         settings.setLong(id, Session.SETTING_LOGON_TIMEOUT, 60);
         settings.setBool(id, Session.SETTING_NON_STOP_SESSION, true);
-        settings.setBool(id, Session.SETTING_ENABLE_NEXT_EXPECTED_MSG_SEQ_NUM, sendsNextExpected);
         settings.setBool(id, Session.SETTING_PERSIST_MESSAGES, isCareful);
         settings.setBool(id, Session.SETTING_VALIDATE_INCOMING_MESSAGE, isCareful);
         settings.setBool(id, Session.SETTING_VALIDATE_USER_DEFINED_FIELDS, false);
+        more.forEach((key, value) -> settings.setString(id, key, value.toString()));
+        final LogFactory logs = more.containsKey(FileLogFactory.SETTING_FILE_LOG_PATH) ?
+            new FileLogFactory(settings) : new CompositeLogFactory(new LogFactory[0]);
         try
         {
-            initiator = new SocketInitiator(new Callbacks(), new MemoryStoreFactory(), settings,
-                new CompositeLogFactory(new LogFactory[0]), new DefaultMessageFactory());
+            initiator = new SocketInitiator(
+                new Callbacks(), new MemoryStoreFactory(), settings, logs, new DefaultMessageFactory());
             initiator.start();
         }
         catch (final ConfigError e)
@@ -164,6 +173,12 @@ public final class FixInitiator implements AutoCloseable
             () -> new IllegalStateException(logon.name + " can't log on; its last Logout: " + lastLogout));
     }
 
+    boolean isLoggedOnAt(final int port)
+    {
+        final Responder connection = session.getResponder();
+        return session.isLoggedOn() && connection != null && connection.getRemoteAddress().endsWith(":" + port);
+    }
+
     /** Without a connection the message is only stored, and goes out when the acceptor asks for the gap. */
     public void send(final Message message)
     {
@@ -187,7 +202,7 @@ public final class FixInitiator implements AutoCloseable
         }
     }
 
-    /** Fails where the listener has failed, or either side has rejected a message or found a number too low. */
+    /** Fails where the listener has failed, or either side has rejected a message or lost its numbers. */
     public void check()
     {
         if (failure.get() != null)
@@ -230,6 +245,7 @@ public final class FixInitiator implements AutoCloseable
             if (is(MsgType.LOGON, message))
             {
                 message.setString(Password.FIELD, logon.password);
+                listener.onLogonSent();
                 if (resetAfterExecId >= 0)
                 {
                     message.setBoolean(ResetSeqNumFlag.FIELD, true);
@@ -252,7 +268,9 @@ public final class FixInitiator implements AutoCloseable
             {
                 lastLogout = message.getOptionalString(Text.FIELD).orElse("without a text");
             }
-            if (is(MsgType.REJECT, message) || lastLogout.contains("too low"))
+            final boolean isUnaskedReset =
+                resetAfterExecId < 0 && message.getOptionalString(ResetSeqNumFlag.FIELD).orElse("N").equals("Y");
+            if (is(MsgType.REJECT, message) || lastLogout.contains("too low") || isUnaskedReset)
             {
                 fail("expected a session in good order", message, null);
             }

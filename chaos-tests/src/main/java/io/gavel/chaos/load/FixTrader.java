@@ -4,6 +4,7 @@ import io.gavel.chaos.load.FixJournal.Received;
 import io.gavel.ops.remote.Patience;
 import io.gavel.trading.fix.UserTags;
 import quickfix.Message;
+import quickfix.Session;
 import quickfix.field.Headline;
 import quickfix.field.MsgType;
 import quickfix.field.OrigClOrdID;
@@ -56,7 +57,8 @@ public final class FixTrader extends GatewayTrader
         this.clock = clock;
         random = new SplittableRandom(seed);
         dropsConnections = logon.trustStore() == null;
-        initiator = new FixInitiator(logon, true, sendsNextExpected, this::onMessage);
+        initiator = new FixInitiator(logon, true,
+            Map.of(Session.SETTING_ENABLE_NEXT_EXPECTED_MSG_SEQ_NUM, sendsNextExpected ? "Y" : "N"), this::onMessage);
     }
 
     @Override

@@ -225,7 +225,14 @@ public final class TradingLoad implements AutoCloseable
         return file;
     }
 
-    private long fund(final GavelOperator admin, final int participantId) throws Exception
+    private long fund(final GavelOperator admin, final int participantId) throws InterruptedException
+    {
+        accountIds.add(fundedAccount(admin, participantId));
+        return accountIds.getLast();
+    }
+
+    /** Adds an account with more cash and shares than a drill uses up. */
+    static long fundedAccount(final GavelOperator admin, final int participantId) throws InterruptedException
     {
         final long accountId = done(admin.addAccount(participantId));
         done(admin.deposit(accountId, Shares.CURRENCY, CASH));
@@ -233,7 +240,6 @@ public final class TradingLoad implements AutoCloseable
         {
             done(admin.deposit(accountId, symbol, BigDecimal.valueOf(SHARES)));
         }
-        accountIds.add(accountId);
         return accountId;
     }
 

@@ -51,6 +51,7 @@ public final class DrillCatalog
             "Kills the client gateway during FIX sessions, at times with the leader. The QuickFIX/J clients resume " +
             "their sessions.",
             30, KillDrills::fixGateway).ownVenue(() -> new VenueContext().withClientGateway().withFix()),
+        FixHostLoss.drill(),
         OutsideBroker.drill(),
         CertificateRenewal.drill(),
         OutageRetries.drill(),

@@ -44,8 +44,14 @@ public final class LocalClientGateway
     /** Adds the gateway's participant to a venue that has a leader, starts the process, and awaits it. */
     void start(final GavelClient operator) throws IOException, InterruptedException
     {
-        participantId = (int)VenueOptions.done(operator.operator().because("local venue")
-            .addParticipant(command.option("--participant"), Secrets.fromFile(file("--password-file")), Role.GATEWAY));
+        start((int)VenueOptions.done(operator.operator().because("local venue")
+            .addParticipant(command.option("--participant"), Secrets.fromFile(file("--password-file")), Role.GATEWAY)));
+    }
+
+    /** The same where the venue has its participant. */
+    void start(final int ofParticipant) throws IOException, InterruptedException
+    {
+        participantId = ofParticipant;
         runner.start(name);
         awaitReady(context.startTimeout);
     }
@@ -59,6 +65,13 @@ public final class LocalClientGateway
             "--fix-port=" + (port + FIX_OFFSET), "--fix-dir=data/" + otherName + "-fix",
             "--sdk-port=" + (port + SDK_OFFSET)).filter(each -> command.option(each.split("=")[0]) != null).toList();
         return new FolderProcess(otherName, command.heap(), command.command(), List.of()).with(own);
+    }
+
+    /** The same, but as this one's participant, on another connection. */
+    FolderProcess peer(final String otherName, final int connection)
+    {
+        return copy(otherName)
+            .with(List.of("--participant=" + command.option("--participant"), "--connection=" + connection));
     }
 
     private Path file(final String option)

@@ -559,6 +559,20 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         return added;
     }
 
+    /**
+     * Starts one more client gateway as a second host has it, and awaits it. It shares the first one's participant, and
+     * none of its files.
+     */
+    public LocalClientGateway addPeerGateway(final String name, final int connection)
+        throws IOException, InterruptedException
+    {
+        placements.put(name, context.clientGateway());
+        addProcess(clientGateway().peer(name, connection).yaml());
+        final LocalClientGateway added = new LocalClientGateway(runner, name, context);
+        added.start(clientGateway().participantId());
+        return added;
+    }
+
     /** The reporter of a venue that was started {@linkplain VenueContext#withReporter with one}. */
     public LocalReporter reporter()
     {
