@@ -1,5 +1,9 @@
 package io.gavel.trading.records;
 
+import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.OrderOriginDecoder;
+import org.agrona.concurrent.UnsafeBuffer;
+
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -46,6 +50,20 @@ public record OrderOrigin(long sessionKey, String route)
         }
         return new OrderOrigin(ByteBuffer.wrap(bytes).getLong(),
             new String(bytes, Long.BYTES, bytes.length - Long.BYTES, StandardCharsets.ISO_8859_1));
+    }
+
+    /** What a row has for the event OrderOrigin, which may be empty. */
+    static byte[] bytesOfEvent(final byte[] event)
+    {
+        if (0 == event.length)
+        {
+            return event;
+        }
+        final OrderOriginDecoder told =
+            new OrderOriginDecoder().wrapAndApplyHeader(new UnsafeBuffer(event), 0, new MessageHeaderDecoder());
+        final byte[] bytes = ByteBuffer.allocate(Long.BYTES + told.routeLength()).putLong(told.sessionKey()).array();
+        told.getRoute(bytes, Long.BYTES, bytes.length - Long.BYTES);
+        return bytes;
     }
 
     byte[] bytes()

@@ -26,10 +26,12 @@ import io.gavel.schema.EntitlementDecoder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.FeeAccountSetDecoder;
+import io.gavel.schema.FixSessionChangedDecoder;
 import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.schema.InstrumentAdjustedDecoder;
 import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.OrderOriginDecoder;
 import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.schema.ParticipantDisabledDecoder;
 import io.gavel.schema.PaymentChangedDecoder;
@@ -45,16 +47,20 @@ import io.gavel.schema.WorthLimitNearDecoder;
 import io.gavel.trading.groups.ParticipantSet;
 import io.gavel.trading.records.YoungOrders.OpenOrder;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.EventStream;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Retries;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
 
+import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -172,9 +178,13 @@ final class RecordsWriter implements ProjectionWriter
         inexactSeq = 0;
         rewrites = sql.number("SELECT rewrites FROM record_state");
         newestNs = sql.number("SELECT last_ns FROM record_batches ORDER BY last_id DESC LIMIT 1");
-        nextTerms = sql.first(row -> row.getBytes(1),
+        committedTerms = sql.first(row -> row.getBytes(1),
             "SELECT next_terms FROM record_state WHERE LENGTH(next_terms) > 0").orElse(ExecutionBody.EMPTY);
-        committedTerms = nextTerms;
+        final UnsafeBuffer pending = new UnsafeBuffer(committedTerms);
+        final boolean hasOrigin =
+            0 != committedTerms.length && OrderOriginDecoder.TEMPLATE_ID == header.wrap(pending, 0).templateId();
+        nextOrigin = copy(pending, 0, hasOrigin ? EventStream.eventLength(pending, 0, committedTerms.length) : 0);
+        nextTerms = Arrays.copyOfRange(committedTerms, nextOrigin.length, committedTerms.length);
         connection.commit();
     }
 
@@ -193,7 +203,8 @@ final class RecordsWriter implements ProjectionWriter
         }
         if (ExecutionReportDecoder.TEMPLATE_ID == templateId &&
             (!participants.has(decoder.wrapAndApplyHeader(buffer, offset, header).participantId()) ||
-            Retries.isSentAgain(decoder.rejectReasonRaw())))
+            Retries.isSentAgain(decoder.rejectReasonRaw()) ||
+            RejectReason.SESSION_FENCED.value() == decoder.rejectReasonRaw()))
         {
             skipReport();
         }
@@ -209,6 +220,11 @@ final class RecordsWriter implements ProjectionWriter
         else if (ExecutionReportDecoder.TEMPLATE_ID == templateId)
         {
             onReport(decoder, borrowCopy(buffer, offset, length));
+            nextOrigin = ExecutionBody.EMPTY;
+        }
+        else if (OrderOriginDecoder.TEMPLATE_ID == templateId)
+        {
+            nextOrigin = copy(buffer, offset, length);
         }
         else if (OrderTermsDecoder.TEMPLATE_ID == templateId)
         {
@@ -239,6 +255,7 @@ final class RecordsWriter implements ProjectionWriter
     private void skipReport()
     {
         nextTerms = ExecutionBody.EMPTY;
+        nextOrigin = ExecutionBody.EMPTY;
         if (!keepsReportsOnly && ExecType.TRADE.value() == decoder.execTypeRaw() && 0 != decoder.feeMinor() &&
             holdings.followsFees())
         {
@@ -323,6 +340,7 @@ final class RecordsWriter implements ProjectionWriter
             .on(new ApiKeyResealedDecoder(), change -> onKeyChange(change.participantId()))
             .on(new ParticipantDisabledDecoder(), change -> onKeyChange(change.participantId()))
             .on(new RoleSetDecoder(), change -> onKeyChange(change.participantId()))
+            .on(new FixSessionChangedDecoder(), change -> onKeyChange(change.participantId()))
             .on(new InstrumentDelistedDecoder(), this::onDelisted)
             .on(new InstrumentAdjustedDecoder(), this::onPricesAdjusted)
             .on(new EntitlementDecoder(), this::onEntitlement)
@@ -423,6 +441,7 @@ final class RecordsWriter implements ProjectionWriter
             // The next event says from when the records are complete.
             sharedSeq = reachedSeq + 1;
             nextTerms = ExecutionBody.EMPTY;
+            nextOrigin = ExecutionBody.EMPTY;
             holdings.onGap();
             isBehindGap = true;
             live.close();
@@ -466,9 +485,9 @@ final class RecordsWriter implements ProjectionWriter
     {
         return switch (execType)
         {
-            case NEW, REJECTED -> origins.ofNew(report, nextTerms, nextOrigin, id ->
+            case NEW, REJECTED -> origins.ofNew(report, nextTerms, OrderOrigin.bytesOfEvent(nextOrigin), id ->
                 newest(report.participantId(), id).map(row -> ExecutionBody.of(row.body())).orElse(null));
-            case REPLACED -> OrderOrigin.replaced(before.origin(), nextOrigin);
+            case REPLACED -> OrderOrigin.replaced(before.origin(), OrderOrigin.bytesOfEvent(nextOrigin));
             default -> before.origin();
         };
     }
@@ -768,8 +787,9 @@ final class RecordsWriter implements ProjectionWriter
         aged.forEach(order -> cachedOrders.put(order.newest().orderId(), order.newest()));
         final long youngId = young.firstId();
         final Consumer<Sql> rows = holdings.takeChanges().andThen(sql -> store.append(taken, aged, youngId));
-        final byte[] terms = nextTerms;
-        final boolean hasNewTerms = terms != committedTerms;
+        final byte[] terms =
+            ByteBuffer.allocate(nextOrigin.length + nextTerms.length).put(nextOrigin).put(nextTerms).array();
+        final boolean hasNewTerms = !Arrays.equals(terms, committedTerms);
         committedTerms = terms;
         return hasNewTerms ?
             rows.andThen(sql -> sql.update("UPDATE record_state SET next_terms = ?", (Object)terms)) : rows;

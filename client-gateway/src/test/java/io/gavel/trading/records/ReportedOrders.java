@@ -8,6 +8,7 @@ import io.gavel.schema.Liquidity;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.OrdStatus;
 import io.gavel.schema.OrdType;
+import io.gavel.schema.OrderOriginEncoder;
 import io.gavel.schema.PaymentChangedEncoder;
 import io.gavel.schema.PaymentKind;
 import io.gavel.schema.PaymentStatus;
@@ -18,12 +19,13 @@ import io.gavel.schema.StateHashedEncoder;
 import io.gavel.schema.TimeInForce;
 import io.gavel.schema.TransferredEncoder;
 import io.gavel.venue.EventStream;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Random;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
 
 /** Orders whose reports are written as the venue does, and what has to be known of each. */
 final class ReportedOrders
@@ -41,6 +43,7 @@ final class ReportedOrders
     private long eventSeq;
     private long timeNs = FIRST_NS;
     private long matchId;
+    private RejectReason rejectReason = RejectReason.NONE;
     private final int[] clOrdIds = new int[PARTICIPANTS];
 
     /** What has to be known of an order. */
@@ -104,6 +107,14 @@ final class ReportedOrders
         return order;
     }
 
+    Order reject(final int participantId, final RejectReason reason)
+    {
+        rejectReason = reason;
+        final Order order = reject(participantId, 0, 1, "refused");
+        rejectReason = RejectReason.NONE;
+        return order;
+    }
+
     private Order begin(final int participantId, final long accountId, final int instrumentId, final String clOrdId,
         final long lots)
     {
@@ -133,6 +144,14 @@ final class ReportedOrders
     void nextMatchId(final long id)
     {
         matchId = id - 1;
+    }
+
+    /** The next report is of an order that a FIX session has sent. */
+    void origin(final int participantId, final long sessionKey, final String route)
+    {
+        final OrderOriginEncoder event = next(new OrderOriginEncoder());
+        event.participantId(participantId).sessionKey(sessionKey).route(route);
+        length += event.encodedLength() - event.sbeBlockLength();
     }
 
     /** The venue has shards from here on. */
@@ -195,7 +214,7 @@ final class ReportedOrders
             .orderId(order.orderId).matchId(lots > 0 ? matchId : 0).priceTicks(100).orderQtyLots(order.lots)
             .lastPxTicks(ticks).lastQtyLots(lots).cumQtyLots(order.tradedLots)
             .leavesQtyLots(order.isOpen() ? order.lots - order.tradedLots : 0).instrumentId(order.instrumentId)
-            .rejectReason(RejectReason.NONE).execType(execType).ordStatus(order.status).side(Side.BUY)
+            .rejectReason(rejectReason).execType(execType).ordStatus(order.status).side(Side.BUY)
             .ordType(OrdType.LIMIT).timeInForce(TimeInForce.GTC).cancelReason(CancelReason.NONE).feeMinor(lots)
             .stopPriceTicks(0).liquidity(Liquidity.MAKER).epoch(0).clOrdId(order.clOrdId).origClOrdId(origClOrdId);
         length += MessageHeaderEncoder.ENCODED_LENGTH + event.encodedLength();
