@@ -26,7 +26,8 @@ public final class Retries
      */
     public static boolean isSentAgain(final long rejectReason)
     {
-        return RejectReason.NEEDS_FUNDS.value() == rejectReason || RejectReason.DAY_JUST_ENDED.value() == rejectReason ||
+        return RejectReason.NEEDS_FUNDS.value() == rejectReason ||
+            RejectReason.DAY_JUST_ENDED.value() == rejectReason ||
             RejectReason.SESSION_FENCED.value() == rejectReason;
     }
 }

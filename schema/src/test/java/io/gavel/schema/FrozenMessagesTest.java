@@ -240,6 +240,7 @@ class FrozenMessagesTest
                     setLaterEnums(group);
                 }
                 putClOrdIds(group);
+                putBytes(group);
             }
         }
         putClOrdIds(encoder);
@@ -247,19 +248,26 @@ class FrozenMessagesTest
         {
             reports.putReports(new byte[]{ 1, 2, 3, 4, 5 }, 0, 5);
         }
-        for (final String data : List.of("putCommands", "putCommand", "putText"))
-        {
-            if (Arrays.stream(type.getMethods()).anyMatch((method) -> method.getName().equals(data)))
-            {
-                type.getMethod(data, byte[].class, int.class, int.class).invoke(encoder, new byte[]{ 9, 10 }, 0, 2);
-            }
-        }
+        putBytes(encoder);
         if (encoder instanceof SnapshotGroupEncoder group)
         {
             group.putCalendar(new byte[]{ 6, 7, 8 }, 0, 3);
         }
         return Arrays.copyOf(
             buffer.byteArray(), MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength());
+    }
+
+    private static void putBytes(final Object encoder) throws Exception
+    {
+        final Class<?> type = encoder.getClass();
+        for (final String data : List.of("Commands", "Command", "Text", "Definition", "Journal", "Route"))
+        {
+            if (Arrays.stream(type.getMethods()).anyMatch((method) -> method.getName().equals("put" + data)))
+            {
+                type.getMethod("put" + data, byte[].class, int.class, int.class)
+                    .invoke(encoder, new byte[]{ 9, 10 }, 0, 2);
+            }
+        }
     }
 
     // The ids of a message or a row, in the order of their ids in the schema, as they are on the wire.

@@ -1,11 +1,14 @@
 package io.gavel.cluster.metrics;
 
 import io.gavel.monitoring.Meters;
+import io.gavel.schema.FenceFixSessionDecoder;
 import io.gavel.schema.MassCancelRequestDecoder;
 import io.gavel.schema.NewOrderSingleDecoder;
 import io.gavel.schema.OrderCancelReplaceRequestDecoder;
 import io.gavel.schema.OrderCancelRequestDecoder;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.SaveFixSessionDecoder;
+import io.gavel.schema.TakeFixSessionDecoder;
 
 import java.util.EnumSet;
 import java.util.Map;
@@ -21,7 +24,7 @@ public final class CommandCounts
 
     private enum Kind
     {
-        NEW_ORDER, CANCEL, REPLACE, MASS_CANCEL, CONNECTION_TIMER, ADMIN
+        NEW_ORDER, CANCEL, REPLACE, MASS_CANCEL, CONNECTION_TIMER, FIX_SESSION, ADMIN
     }
 
     /** Counts a command of the admin or the order entry schema. */
@@ -47,6 +50,8 @@ public final class CommandCounts
             case OrderCancelRequestDecoder.TEMPLATE_ID -> Kind.CANCEL;
             case OrderCancelReplaceRequestDecoder.TEMPLATE_ID -> Kind.REPLACE;
             case MassCancelRequestDecoder.TEMPLATE_ID -> Kind.MASS_CANCEL;
+            case TakeFixSessionDecoder.TEMPLATE_ID, SaveFixSessionDecoder.TEMPLATE_ID,
+                FenceFixSessionDecoder.TEMPLATE_ID -> Kind.FIX_SESSION;
             default -> Kind.CONNECTION_TIMER;
         };
     }

@@ -4,6 +4,7 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.id.ClOrdId;
 import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.participant.FixSession;
 import io.gavel.engine.participant.OutcomeWindow;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.LimitTable;
@@ -64,7 +65,7 @@ final class Ingress
         message = ZoneOffsets.from(engine.nowNs(), frame, bytes);
         try
         {
-            if (isNewCommandOnOrders())
+            if (isNewCommandOnOrders() && !isFenced())
             {
                 onCommand(venue.participants().get(frame.onBehalfOf(link.participantId())));
             }
@@ -83,6 +84,12 @@ final class Ingress
         final OutcomeWindow answers = shard.answers(link.sessionId());
         return frame.kind() == InboundMessage.Kind.ORDER && frame.reason() == RejectReason.NONE && answers != null &&
             frame.firstField() == answers.last() + 1;
+    }
+
+    private boolean isFenced()
+    {
+        final FixSession session = frame.hasOrigin() ? venue.participants().fixSessions().get(frame.originKey()) : null;
+        return session != null && frame.originOwner() < session.owner;
     }
 
     private void execute()

@@ -65,6 +65,7 @@ final class Repetition
             case PARTICIPANT_KILL -> "kill participant " + name(lost);
             case ACCOUNT_KILL -> "kill account " + lost.target();
             case REVOKED_KEY -> "revoke the key " + lost.target();
+            case FIX_SESSION -> "remove the FIX session " + lost.target() + ", which was changed or removed";
             case PASSWORD -> "end the old password of " + name(lost) + ", who then needs a new one";
             case FACTOR_RESET -> "reset the second factors of " + name(lost);
             case DISABLED -> "disable " + name(lost);
@@ -117,6 +118,8 @@ final class Repetition
             case PARTICIPANT_KILL -> resultOf(operator.risk().kill(Scope.PARTICIPANT, lost.targetId()));
             case ACCOUNT_KILL -> resultOf(operator.risk().kill(Scope.ACCOUNT, lost.targetId()));
             case REVOKED_KEY -> resultOf(operator.revokeApiKey(lost.target()));
+            // No event has a new definition. The session keeps its numbers, and staff can add it again.
+            case FIX_SESSION -> resultOf(operator.removeFixSession(lost.target()));
             // No event has the new password, so the old one gives way to one that nobody knows.
             case PASSWORD -> resultOf(operator.setPassword(lost.targetId(), Secrets.random().toCharArray()));
             case FACTOR_RESET -> resetFactor(lost.targetId(), operator);

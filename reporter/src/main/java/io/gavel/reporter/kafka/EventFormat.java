@@ -19,12 +19,15 @@ import java.math.BigDecimal;
 import java.util.Map;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Makes key and JSON of the events of one type. Each offset is that of an event's header. */
 final class EventFormat
 {
     private static final byte[] VENUE_KEY = "venue".getBytes(UTF_8);
+    // FIX has one byte for each character.
+    private static final String ROUTE = "route";
     private static final int AVERAGE_DECIMALS = 4;
     private static final JsonFactory JSON = JsonFactory.builder().rootValueSeparator((String)null).build();
 
@@ -210,9 +213,16 @@ final class EventFormat
         json.writeName(name).writeString(value.toPlainString());
     }
 
-    /** Writes UTF-8 that is padded with zeros. A rejected command may have any bytes there. */
+    /** Writes a route, or UTF-8 that is padded with zeros. A rejected command may have any bytes there. */
     private void writeText(final Member member, final DirectBuffer buffer, final int offset, final int paddedLength)
     {
+        if (ROUTE.equals(member.field.name()))
+        {
+            final byte[] route = new byte[paddedLength];
+            buffer.getBytes(offset, route);
+            json.writeName(member.name).writeString(new String(route, ISO_8859_1));
+            return;
+        }
         int length = paddedLength;
         while (length > 0 && 0 == buffer.getByte(offset + length - 1))
         {

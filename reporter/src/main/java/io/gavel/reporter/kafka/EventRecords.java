@@ -3,25 +3,30 @@ package io.gavel.reporter.kafka;
 import io.gavel.reporter.kafka.ListingLog.Instrument;
 import io.gavel.schema.EpochBeganDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.OrderOriginDecoder;
 import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.venue.Epochs;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /** Turns each event into one record, in the order of the events. */
 final class EventRecords
 {
-    private static final long NO_TERMS = 0;
-
     private final Int2ObjectHashMap<EventFormat> formats = new Int2ObjectHashMap<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    // An order's terms name neither account nor instrument, so they wait for the report that follows them.
-    private final ExpandableArrayBuffer terms = new ExpandableArrayBuffer();
+    // An order's origin and terms name neither account nor instrument, so they wait for the report that follows them.
+    private final List<Waiting> waiting = new ArrayList<>();
     private final ListingLog listings;
     private final Listener listener;
-    private long termsId = NO_TERMS;
     private int epoch;
+
+    private record Waiting(EventFormat format, long id, DirectBuffer event)
+    {
+    }
 
     /** Takes the records, and may keep their arrays. */
     interface Listener
@@ -47,7 +52,7 @@ final class EventRecords
     /** Whether each event so far has its record. */
     boolean isComplete()
     {
-        return NO_TERMS == termsId;
+        return waiting.isEmpty();
     }
 
     void onEvent(final DirectBuffer buffer, final int offset, final int length, final long eventSeq)
@@ -63,10 +68,11 @@ final class EventRecords
         {
             epoch = new EpochBeganDecoder().wrapAndApplyHeader(buffer, offset, header).epoch();
         }
-        if (OrderTermsDecoder.TEMPLATE_ID == templateId)
+        if (OrderTermsDecoder.TEMPLATE_ID == templateId || OrderOriginDecoder.TEMPLATE_ID == templateId)
         {
-            terms.putBytes(0, buffer, offset, length);
-            termsId = Epochs.id(epoch, eventSeq);
+            final byte[] event = new byte[length];
+            buffer.getBytes(offset, event);
+            waiting.add(new Waiting(format, Epochs.id(epoch, eventSeq), new UnsafeBuffer(event)));
             return;
         }
         // A change of symbol is the last record of the old key.
@@ -85,12 +91,11 @@ final class EventRecords
     {
         final Instrument instrument = format.instrument(buffer, offset);
         final byte[] key = format.key(buffer, offset, instrument);
-        if (!isComplete())
+        for (final Waiting each : waiting)
         {
-            final EventFormat ofTerms = formats.get(OrderTermsDecoder.TEMPLATE_ID);
-            listener.onRecord(false, key, ofTerms.value(termsId, terms, 0, instrument));
-            termsId = NO_TERMS;
+            listener.onRecord(false, key, each.format.value(each.id, each.event, 0, instrument));
         }
+        waiting.clear();
         listener.onRecord(format.isPublic(), key, format.value(id, buffer, offset, instrument));
     }
 }

@@ -45,6 +45,7 @@ import java.util.SplittableRandom;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.*;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 class EventRecordsTest
 {
@@ -240,6 +241,28 @@ class EventRecordsTest
         listings.takeBackAfter(3);
         feed(events.deleted(1, 1, 1));
         assertEquals("FB", last().key);
+    }
+
+    @Test
+    void shouldGiveAnOrdersOriginAndTermsTheKeyOfItsReport()
+    {
+        feed(events.instrument(1, "AAPL", 1));
+        written.clear();
+        final String route = "57=K\u00f6ln\u0001";
+        new OrderOriginEncoder().wrapAndApplyHeader(buffer, 0, header).eventSeq(4).sessionKey(7).route(route);
+        records.onEvent(buffer, 0, EventStream.eventLength(buffer, 0, buffer.capacity()), 4);
+        new OrderTermsEncoder().wrapAndApplyHeader(buffer, 0, header).eventSeq(5);
+        records.onEvent(buffer, 0, EventStream.eventLength(buffer, 0, buffer.capacity()), 5);
+        assertFalse(records.isComplete());
+
+        new ExecutionReportEncoder().wrapAndApplyHeader(buffer, 0, header).eventSeq(6).accountId(9).instrumentId(1)
+            .clOrdId("a").origClOrdId("");
+        feed(buffer);
+
+        assertEquals(List.of("OrderOrigin 9", "OrderTerms 9", "ExecutionReport 9"),
+            written.stream().map(each -> each.text("type") + " " + each.key).toList());
+        assertEquals(route, written.getFirst().text("route"));
+        assertValid(written.getFirst().json);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.gavel.reporter.kafka;
 
 import io.gavel.reporter.kafka.EventField.Kind;
+import io.gavel.schema.OrderOriginDecoder;
 import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.venue.OrderParties.Capacity;
 import io.gavel.venue.OrderParties.ShortSale;
@@ -64,7 +65,9 @@ final class EventSchema
     {
         final ObjectNode event = addType(layout.name(), layout.description());
         require(event, "id", "int64", "eventSeq + 10,000,000 x epoch");
-        if (null != layout.field("instrumentId") || OrderTermsDecoder.TEMPLATE_ID == layout.templateId())
+        final boolean precedesReport = OrderTermsDecoder.TEMPLATE_ID == layout.templateId() ||
+            OrderOriginDecoder.TEMPLATE_ID == layout.templateId();
+        if (null != layout.field("instrumentId") || precedesReport)
         {
             property(event, "symbol", "").put("type", "string");
         }

@@ -24,6 +24,8 @@ public record Restriction(long venueId, long eventId, long timeNs, Kind kind, St
     {
         MARKET_HALT, HALT, MARKET_KILL, PARTICIPANT_KILL, ACCOUNT_KILL, REVOKED_KEY, PASSWORD, FACTOR_RESET, DISABLED,
         STAFF_DEMAND, TWO_PERSON_CONTROL, SUSPENDED, REMOVED_DESTINATION, ROLE,
+        /** The CompID of a session that was defined or removed. Either may have ended a password. */
+        FIX_SESSION,
         /** Scope, owner's id, type, instrument's id, asset's id; value, burst. */
         LIMIT,
         /** Scope, owner's id, type, asset's id; value in minor units. */

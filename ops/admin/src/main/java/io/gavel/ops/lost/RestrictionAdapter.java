@@ -6,9 +6,12 @@ import io.gavel.schema.AccountStatusChangedDecoder;
 import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.ApiKeyRevokedDecoder;
 import io.gavel.schema.CollarSetDecoder;
+import io.gavel.schema.CommandReportDecoder;
+import io.gavel.schema.DefineFixSessionDecoder;
 import io.gavel.schema.DelistInstrumentDecoder;
 import io.gavel.schema.DestinationChangedDecoder;
 import io.gavel.schema.EndRestoreReviewDecoder;
+import io.gavel.schema.FixSessionChangedDecoder;
 import io.gavel.schema.FundingTermsSetDecoder;
 import io.gavel.schema.HaltDecoder;
 import io.gavel.schema.InstrumentDelistedDecoder;
@@ -20,6 +23,7 @@ import io.gavel.schema.ParticipantDisabledDecoder;
 import io.gavel.schema.ParticipantEnabledDecoder;
 import io.gavel.schema.PasswordSetDecoder;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.RemoveFixSessionDecoder;
 import io.gavel.schema.ResumeTradingDecoder;
 import io.gavel.schema.Role;
 import io.gavel.schema.RoleSetDecoder;
@@ -70,6 +74,10 @@ public final class RestrictionAdapter implements EventStream.EventConsumer
         {
             onReport(new AdminReportDecoder().wrapAndApplyHeader(buffer, offset, header));
         }
+        else if (templateId == CommandReportDecoder.TEMPLATE_ID)
+        {
+            command = null;
+        }
         else if (command != null && command.timeNs == EventStream.timeNs(buffer, offset))
         {
             onEffect(templateId, buffer, offset);
@@ -105,6 +113,8 @@ public final class RestrictionAdapter implements EventStream.EventConsumer
                 onLogon(new LogonSetDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ApiKeyRevokedDecoder.TEMPLATE_ID -> add(Kind.REVOKED_KEY,
                 new ApiKeyRevokedDecoder().wrapAndApplyHeader(buffer, offset, header).keyId(), true);
+            case FixSessionChangedDecoder.TEMPLATE_ID ->
+                onFixSession(new FixSessionChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case PasswordSetDecoder.TEMPLATE_ID -> add(Kind.PASSWORD,
                 new PasswordSetDecoder().wrapAndApplyHeader(buffer, offset, header).participantId(), true);
             case ParticipantDisabledDecoder.TEMPLATE_ID -> add(Kind.DISABLED,
@@ -134,6 +144,16 @@ public final class RestrictionAdapter implements EventStream.EventConsumer
             {
                 // It restricts nobody.
             }
+        }
+    }
+
+    // To adopt a session ends no password.
+    private void onFixSession(final FixSessionChangedDecoder event)
+    {
+        if (command.templateId == DefineFixSessionDecoder.TEMPLATE_ID ||
+            command.templateId == RemoveFixSessionDecoder.TEMPLATE_ID)
+        {
+            add(Kind.FIX_SESSION, event.compId(), true);
         }
     }
 

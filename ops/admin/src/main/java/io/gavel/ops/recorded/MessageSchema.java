@@ -209,6 +209,10 @@ public final class MessageSchema
         {
             document.put("deadlineNs", command.deadlineNs());
         }
+        if (command.hasOrigin())
+        {
+            document.put("sessionKey", command.originKey()).put("owner", command.originOwner());
+        }
         if (0 != command.onBehalfOf(0))
         {
             document.put("onBehalfOf", command.onBehalfOf(0));
@@ -260,7 +264,7 @@ public final class MessageSchema
     private static int putData(
         final ObjectNode document, final Part part, final DirectBuffer buffer, final int at, final int end)
     {
-        final boolean isText = "ClOrdId".equals(part.type);
+        final boolean isText = !"varBytes".equals(part.type);
         final int lengthBytes = isText ? 1 : Integer.BYTES;
         final int length = end - at < lengthBytes ? -1 :
             isText ? buffer.getByte(at) & 0xFF : buffer.getInt(at, ByteOrder.LITTLE_ENDIAN);

@@ -18,6 +18,7 @@ import io.gavel.schema.FundsSentDecoder;
 import io.gavel.schema.GrantPassDecoder;
 import io.gavel.schema.LogonSetDecoder;
 import io.gavel.schema.MoveAssetDecoder;
+import io.gavel.schema.OrderOriginDecoder;
 import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.schema.ParticipantDisabledDecoder;
 import io.gavel.schema.PasswordSetDecoder;
@@ -54,7 +55,7 @@ final class AuditAdapter
     // What follows these is no effect of the command before them.
     private static final Set<Integer> OTHER_BUSINESS = Set.of(ExecutionReportDecoder.TEMPLATE_ID,
         CommandReportDecoder.TEMPLATE_ID, OrderTermsDecoder.TEMPLATE_ID, FundsSentDecoder.TEMPLATE_ID,
-        FundsReceivedDecoder.TEMPLATE_ID, EventsMergedDecoder.TEMPLATE_ID);
+        FundsReceivedDecoder.TEMPLATE_ID, EventsMergedDecoder.TEMPLATE_ID, OrderOriginDecoder.TEMPLATE_ID);
 
     private final int shardId;
     private final MessageSchema events = MessageSchema.load("events.xml");

@@ -151,8 +151,8 @@ final class AuditNames
         {
             return corporateAction(event);
         }
-        final ObjectNode shown =
-            event.deepCopy().remove(List.of("eventSeq", "timeNs", "untilNs", "elsewhere", "ownShardId", "exactRole"));
+        final ObjectNode shown = event.deepCopy().remove(
+            List.of("eventSeq", "timeNs", "untilNs", "elsewhere", "ownShardId", "exactRole", "sessionKey"));
         if (List.of("CUSTODIAN", "ONBOARDING").contains(event.path("exactRole").asString("")))
         {
             shown.set("role", event.get("exactRole"));
