@@ -1,6 +1,7 @@
 package io.gavel.trading.fix;
 
 import io.gavel.client.GavelException;
+import io.gavel.client.StoredFixSession;
 import io.gavel.trading.fix.SessionStore.Mark;
 import io.gavel.trading.groups.NotServedException;
 import io.gavel.trading.http.Errors;
@@ -22,9 +23,11 @@ import quickfix.field.ApplVerID;
 import quickfix.field.BusinessRejectReason;
 import quickfix.field.DefaultApplVerID;
 import quickfix.field.HeartBtInt;
+import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.SendingTime;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.Optional;
@@ -38,7 +41,7 @@ import java.util.function.Consumer;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /** A broker that is logged on: takes its application messages, and keeps watch for it. For the link's cycles. */
-final class BrokerSession extends ApplicationAdapter implements Link.Desk
+final class BrokerSession extends ApplicationAdapter implements Desk
 {
     private static final long WATCH_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int RENEWALS_PER_TIMEOUT = 4;
@@ -55,36 +58,81 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
     private final TradingStatus status;
     private final MarketData marketData;
     private final OwnerWatch owner;
+    private final Definitions definitions;
+    private final int logonSeqNum;
+    private SessionJournal journal;
+    private SessionWatch watch;
     private OrderFlow orders;
+    // Null until the Logon is agreed to.
+    private Long lastExecId;
     private CompletableFuture<?> renewal = completedFuture(null);
     private long renewNs = System.nanoTime();
     private long watchNs = System.nanoTime();
 
-    BrokerSession(final Link link, final Logons.Proof proof, final TradingService service, final Semaphore commands,
-        final Upstream upstream)
+    /** What all sessions of an acceptor share. */
+    record Shared(TradingService service, Definitions definitions, Logons logons, Semaphore commands, Upstream upstream)
+    {
+    }
+
+    /** An IllegalArgumentException says why the Logon's credentials are refused. */
+    BrokerSession(final Shared shared, final Link link, final Message logon)
     {
         this.link = link;
-        this.proof = proof;
-        this.service = service;
-        this.commands = commands;
+        proof = shared.logons.check(link.definition(), link.transport().address(), logon);
+        logonSeqNum = (int)Math.min(Integer.MAX_VALUE, Request.number(logon.getHeader(), MsgSeqNum.FIELD, 1));
+        service = shared.service;
+        definitions = shared.definitions;
+        commands = shared.commands;
         reports = new Reports(link.version(), service.listings().clock());
         status = new TradingStatus(link, service.listings());
-        marketData = new MarketData(service.listings(), upstream, link::publish);
+        marketData = new MarketData(service.listings(), shared.upstream, link::publish);
         owner = new OwnerWatch(service.lookups(), service.subscriptions(), link.definition().participantId);
     }
 
     @Override
-    public Application open()
+    public Application open() throws IOException
     {
+        final SessionDefinition definition = link.definition();
+        final SessionStore store = link.store();
+        final StoredFixSession stored = link.found().stored();
         SessionDefinition.expect(!owner.awaitIsLockedOut(), OwnerWatch.LOCKED_OUT);
-        if (proof.signedMs() != 0)
+        final long signedMs = Math.max(store.get(Mark.SIGNED_MS),
+            stored == null ? 0 : new LoggedSession(definition, stored.journal()).get(Mark.SIGNED_MS));
+        SessionDefinition.expect(proof.signedMs() == 0 || proof.signedMs() > signedMs, "the signature was used before");
+        journal = new SessionJournal(service.link(), definition, store, link::wake);
+        // A gateway that will refuse the Logon must not take the session from one that serves it.
+        if (stored != null && service.lookups().serves(definition.participantId))
         {
-            SessionDefinition.expect(
-                proof.signedMs() > link.store().get(Mark.SIGNED_MS), "the signature was used before");
-            link.store().set(Mark.SIGNED_MS, proof.signedMs());
+            journal.take(stored);
         }
-        orders = new OrderFlow(link, service, reports, commands);
+        journal.open(logonSeqNum);
+        store.set(Mark.SIGNED_MS, Math.max(signedMs, proof.signedMs()));
+        watch = new SessionWatch(definitions, service.subscriptions(), definition, journal);
+        orders = new OrderFlow(link, service, journal, reports, commands);
         return this;
+    }
+
+    @Override
+    public boolean awaitsGap()
+    {
+        return journal.awaitsGap();
+    }
+
+    @Override
+    public void onGap(final int missedSeqNum)
+    {
+        journal.onGap(missedSeqNum);
+        try
+        {
+            if (lastExecId != null)
+            {
+                orders.begin(lastExecId);
+            }
+        }
+        catch (final IllegalArgumentException | CompletionException | GavelException e)
+        {
+            link.logOut(Errors.of(e).getMessage());
+        }
     }
 
     @Override
@@ -100,7 +148,7 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
         {
             throw refusal.get();
         }
-        if (!orders.hasBegun() && MsgType.LOGON.equals(type))
+        if (lastExecId == null && MsgType.LOGON.equals(type))
         {
             if (id.isFIXT() && !ApplVerID.FIX50SP2.equals(message.getString(DefaultApplVerID.FIELD)))
             {
@@ -121,7 +169,11 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
                 // His clock has gone on while the Logon was checked, which may have taken seconds.
                 orders.onClock(message.getHeader().getUtcTimeStamp(SendingTime.FIELD).toInstant(ZoneOffset.UTC)
                     .plus(link.sinceLogonArrived()));
-                orders.begin(Request.number(message, UserTags.LAST_EXEC_ID, Subscriptions.FROM_NOW));
+                lastExecId = Request.number(message, UserTags.LAST_EXEC_ID, Subscriptions.FROM_NOW);
+                if (!awaitsGap())
+                {
+                    orders.begin(lastExecId);
+                }
             }
             catch (final IllegalArgumentException | CompletionException | GavelException e)
             {
@@ -146,7 +198,7 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
                 }
                 else if (TRADES.contains(type) && proof.key() != null && service.keys().hasLapsed(proof.key().keyId()))
                 {
-                    link.send(
+                    orders.refuse(message,
                         reports.businessReject(message, BusinessRejectReason.APPLICATION_NOT_AVAILABLE, Keys.LAPSED));
                 }
                 else
@@ -216,7 +268,7 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
     }
 
     @Override
-    public void beforeCommit()
+    public void beforeCommit() throws IOException
     {
         final long nowNs = System.nanoTime();
         if (nowNs - watchNs >= 0)
@@ -231,9 +283,11 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
             {
                 link.logOut(OwnerWatch.LOCKED_OUT);
             }
+            watch.reasonToEnd().ifPresent(link::logOut);
             renewTimer(nowNs);
             status.watch();
         }
+        journal.beforeReports();
         orders.report();
     }
 
@@ -255,9 +309,22 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
     }
 
     @Override
+    public void beforeSending() throws IOException
+    {
+        journal.awaitLease();
+    }
+
+    @Override
     public boolean afterCommit()
     {
-        return orders.submit();
+        final boolean areAllSubmitted = orders.submit();
+        return journal.saveIfDue() && areAllSubmitted;
+    }
+
+    @Override
+    public void onDisconnected()
+    {
+        journal.onEnd();
     }
 
     @Override

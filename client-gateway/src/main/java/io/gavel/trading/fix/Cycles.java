@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Decides when a link's next cycle begins: after each wake-up, and five times a second. A cycle may take several steps
- * of the loop, and lasts until {@link #rest()}. Wake-ups in the meantime lead to one more cycle. For any thread.
+ * Decides when a link's next cycle begins: after each wake-up, and five times a second. A cycle lasts until
+ * {@link #rest()}. Wake-ups in the meantime lead to one more cycle. For any thread.
  */
 final class Cycles
 {
@@ -19,22 +19,17 @@ final class Cycles
 
     private final Executor loop;
     private final ScheduledExecutorService timer;
-    private final Runnable firstStep;
+    private final Runnable cycle;
     // 0 at rest, 1 in a cycle, and more where another cycle has to follow.
     private final AtomicLong wakeUps = new AtomicLong();
     private final AtomicBoolean isTickDue = new AtomicBoolean();
     private volatile Future<?> ticks;
 
-    Cycles(final Executor loop, final ScheduledExecutorService timer, final Runnable firstStep)
+    Cycles(final Executor loop, final ScheduledExecutorService timer, final Runnable cycle)
     {
         this.loop = loop;
         this.timer = timer;
-        this.firstStep = firstStep;
-    }
-
-    Executor loop()
-    {
-        return loop;
+        this.cycle = cycle;
     }
 
     void startTicks()
@@ -76,7 +71,7 @@ final class Cycles
     private void begin()
     {
         wakeUps.set(1);
-        firstStep.run();
+        cycle.run();
     }
 
     /** Ends a cycle. The next one may begin at once, on another thread. */

@@ -5,6 +5,7 @@ import io.gavel.format.Disks;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.http.EventLoops;
 import io.gavel.monitoring.Meters;
+import io.gavel.process.Threads;
 import io.gavel.tls.Certificates;
 import io.gavel.trading.market.Upstream;
 import io.gavel.trading.marketdata.MarketGateways;
@@ -36,11 +37,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
-/** Serves the sessions of a {@link SessionRegistry}, in all versions on one port. */
+/** Serves the venue's FIX sessions, in all versions on one port. */
 public final class FixAcceptor implements AutoCloseable
 {
     private static final int CONNECTIONS_MAX = 2_000;
@@ -55,6 +58,8 @@ public final class FixAcceptor implements AutoCloseable
     // Each with its end.
     private final Map<Link, CompletableFuture<Void>> links = new ConcurrentHashMap<>();
     private final EventLoopGroup sockets = EventLoops.start(1, "fix-sockets");
+    private final ScheduledExecutorService adopter =
+        Executors.newSingleThreadScheduledExecutor(Threads.daemons("session-adoption"));
     private final FixCounts counts = new FixCounts();
     private final Channel server;
     private boolean isClosed;
@@ -65,7 +70,7 @@ public final class FixAcceptor implements AutoCloseable
         public String host = "127.0.0.1";
         /** 0 for any that is free. */
         public int port;
-        /** Of the sessions' definitions and stores. Gateways that share it take over each other's sessions. */
+        /** Of the sessions' stores, which are this gateway's own. */
         public Path directory;
         /** As {@link FixAcceptor#tls} makes it; null for none. */
         public SSLContext tls;
@@ -84,12 +89,12 @@ public final class FixAcceptor implements AutoCloseable
         public Map<String, String> engine = new HashMap<>();
     }
 
-    private FixAcceptor(final Settings settings, final Upstream upstream,
-        final BiFunction<Link, Message, Link.Desk> desks) throws IOException
+    private FixAcceptor(final Settings settings, final Upstream upstream, final Definitions definitions,
+        final BiFunction<Link, Message, Desk> desks) throws IOException
     {
         this.settings = settings;
         this.upstream = upstream;
-        shared = new Link.Shared(settings, counts, new Journals(), new LinkLoop(System::nanoTime), desks);
+        shared = new Link.Shared(settings, counts, definitions, new LinkLoop(System::nanoTime), desks);
         final ChannelFuture bound = EventLoops.server(this::accept).group(sockets)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
             .bind(settings.host, settings.port).awaitUninterruptibly();
@@ -113,13 +118,15 @@ public final class FixAcceptor implements AutoCloseable
     public static FixAcceptor launchOnShards(
         final Settings settings, final TradingService service, final MarketGateways marketData) throws IOException
     {
-        // Sessions are added to a directory that exists.
         Directories.createForData(settings.directory);
-        final Logons logons = new Logons(service.keys()::find, settings.clock);
-        final Semaphore commands = new Semaphore(COMMANDS_MAX);
-        final Upstream upstream = new Upstream("fix-market-data", marketData);
-        return new FixAcceptor(settings, upstream, (link, logon) -> new BrokerSession(
-            link, logons.check(link.definition(), link.transport().address(), logon), service, commands, upstream));
+        final Definitions definitions = new Definitions(service.link(), new SessionRegistry(settings.directory));
+        final BrokerSession.Shared parts = new BrokerSession.Shared(service, definitions,
+            new Logons(service.keys()::find, settings.clock), new Semaphore(COMMANDS_MAX),
+            new Upstream("fix-market-data", marketData));
+        final FixAcceptor acceptor = new FixAcceptor(
+            settings, parts.upstream(), definitions, (link, logon) -> new BrokerSession(parts, link, logon));
+        acceptor.adopter.scheduleWithFixedDelay(new Adoption(settings, definitions), 1, 1, TimeUnit.SECONDS);
+        return acceptor;
     }
 
     /** Refuses definitions and stores whose format version is unknown. Writes nothing. */
@@ -135,7 +142,8 @@ public final class FixAcceptor implements AutoCloseable
      */
     public static FixAcceptor bare(final Settings settings, final Application application) throws IOException
     {
-        return new FixAcceptor(settings, null, (link, logon) -> () -> application);
+        final Definitions definitions = new Definitions(null, new SessionRegistry(settings.directory));
+        return new FixAcceptor(settings, null, definitions, (link, logon) -> () -> application);
     }
 
     /** TLS from PEM files, which lets clients show any certificate: the Logon holds it against the session's. */
@@ -234,7 +242,6 @@ public final class FixAcceptor implements AutoCloseable
         links.keySet().forEach(Link::cut);
         CloseHelper.close(upstream);
         sockets.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
-        CloseHelper.close(error -> SessionLog.LOGGER.log(System.Logger.Level.WARNING, "cannot list the stores", error),
-            () -> SessionStore.saveAbandoned(settings));
+        adopter.shutdown();
     }
 }

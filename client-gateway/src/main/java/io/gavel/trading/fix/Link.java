@@ -1,5 +1,6 @@
 package io.gavel.trading.fix;
 
+import io.gavel.client.GavelException;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.trading.fix.SessionStore.Mark;
 import io.gavel.trading.keys.Networks;
@@ -25,6 +26,7 @@ import quickfix.SessionSettings;
 import quickfix.UnsupportedMessageType;
 import quickfix.field.ApplVerID;
 import quickfix.field.BeginSeqNo;
+import quickfix.field.BeginString;
 import quickfix.field.DefaultApplVerID;
 import quickfix.field.EndSeqNo;
 import quickfix.field.HeartBtInt;
@@ -34,16 +36,19 @@ import quickfix.field.MsgType;
 import quickfix.field.NewSeqNo;
 import quickfix.field.NextExpectedMsgSeqNum;
 import quickfix.field.NoMDEntries;
+import quickfix.field.ResetSeqNumFlag;
+import quickfix.field.SenderCompID;
+import quickfix.field.SendingTime;
+import quickfix.field.TargetCompID;
 import quickfix.field.TestMessageIndicator;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.NavigableSet;
+import java.util.List;
+import java.util.OptionalInt;
 import java.util.Queue;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -63,9 +68,8 @@ final class Link extends ApplicationAdapter
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int LOGOUT_TICKS_MAX = 15;
     private static final int MESSAGES_PER_CYCLE = 256;
-    private static final int BEHIND_GAP_MAX = 2_000;
-    // A parsed message takes up to fifty times its length.
-    static final int WAITING_BYTES_MAX = 1 << 20;
+    // An engine asks for what it lacks as soon as it has the Logon.
+    private static final long GAP_NS_MAX = TimeUnit.SECONDS.toNanos(5);
     private static final int PUBLISHED_MAX = 10_000;
     private static final int PUBLISHED_ENTRIES_MAX = 100_000;
     private static final int MAX_MESSAGE_SIZE_MIN = 1_024;
@@ -77,26 +81,26 @@ final class Link extends ApplicationAdapter
 
     private final FixAcceptor.Settings settings;
     private final FixCounts counts;
-    private final Journals journals;
-    private final SessionRegistry registry;
+    private final Definitions definitions;
     private final Transport transport;
+    private final Inbox inbox;
     private final BiFunction<Link, Message, Desk> desks;
     private final Cycles cycles;
     private final long connectedNs = System.nanoTime();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final Queue<Message> published = new LinkedBlockingQueue<>(PUBLISHED_MAX);
-    private final NavigableSet<Integer> behindGap = new TreeSet<>();
     private final AtomicInteger publishedEntries = new AtomicInteger();
-    private int behindGapBytes;
     private volatile String logoutText;
     private volatile boolean isCut;
     private SessionLog log;
+    private Definitions.Found found;
     private SessionDefinition definition;
+    private Message logon;
+    private long openedNs;
     private FixVersion version;
     private SessionStore store;
     private Session session;
     private int logoutTicks;
-    private String heldLogout;
     private Instant logonArrival;
     private boolean hasAsked;
     private boolean wasLoggedOn;
@@ -109,51 +113,13 @@ final class Link extends ApplicationAdapter
     private Resends resends;
     private Application application;
 
-    /** What stands behind the session layer. The link's cycles call it. */
-    interface Desk extends AutoCloseable
-    {
-        /** The store is the link's now, and the Logon comes next. */
-        Application open();
-
-        default boolean isFull()
-        {
-            return false;
-        }
-
-        default boolean delaysLogout()
-        {
-            return false;
-        }
-
-        /** The broker is there, and the link has no time for a cycle. */
-        default void onResending()
-        {
-        }
-
-        /** Sends what is due; only while the session is logged on. */
-        default void beforeCommit()
-        {
-        }
-
-        /** Acts on what is stored now. Returns false to be called again within a millisecond. */
-        default boolean afterCommit()
-        {
-            return true;
-        }
-
-        @Override
-        default void close()
-        {
-        }
-    }
-
     private interface Step
     {
-        void run() throws IOException, SQLException, InvalidMessage, FieldNotFound, ConfigError;
+        void run() throws IOException, InvalidMessage, FieldNotFound, ConfigError;
     }
 
     /** What all links of an acceptor share. {@code desks} refuses a Logon by an IllegalArgumentException. */
-    record Shared(FixAcceptor.Settings settings, FixCounts counts, Journals journals, LinkLoop loop,
+    record Shared(FixAcceptor.Settings settings, FixCounts counts, Definitions definitions, LinkLoop loop,
         BiFunction<Link, Message, Desk> desks)
     {
     }
@@ -162,10 +128,10 @@ final class Link extends ApplicationAdapter
     {
         settings = shared.settings;
         counts = shared.counts;
-        journals = shared.journals;
+        definitions = shared.definitions;
         desks = shared.desks;
-        registry = new SessionRegistry(settings.directory);
         transport = new Transport(channel, this::wake, counts.badInput);
+        inbox = new Inbox(transport);
         log = new SessionLog(transport.getRemoteAddress());
         cycles = new Cycles(shared.loop, channel.eventLoop(), () -> attempt(this::beginCycle));
     }
@@ -186,14 +152,18 @@ final class Link extends ApplicationAdapter
             step.run();
             hasFailed = false;
         }
-        catch (final IOException | SQLException | InvalidMessage | FieldNotFound | FieldException |
+        catch (final IOException | InvalidMessage | FieldNotFound | FieldException |
             IllegalArgumentException | UnknownFormatException e)
         {
             log.log(Level.WARNING, "disconnected: " + e.getMessage());
         }
         catch (final ConfigError | RuntimeException e)
         {
-            if (e.getCause() instanceof TimeoutException timeout)
+            if (e.getCause() instanceof IOException || e.getCause() instanceof GavelException)
+            {
+                log.log(Level.WARNING, "disconnected: " + e.getCause().getMessage());
+            }
+            else if (e.getCause() instanceof TimeoutException timeout)
             {
                 log.log(Level.ERROR, "disconnected, as the venue's answer did not come: " + timeout);
             }
@@ -211,7 +181,7 @@ final class Link extends ApplicationAdapter
         }
     }
 
-    private void beginCycle() throws IOException, SQLException, InvalidMessage, FieldNotFound, ConfigError
+    private void beginCycle() throws IOException, InvalidMessage, FieldNotFound, ConfigError
     {
         if (isCut)
         {
@@ -227,7 +197,7 @@ final class Link extends ApplicationAdapter
         }
     }
 
-    private void lookForLogon() throws IOException, SQLException, InvalidMessage, FieldNotFound, ConfigError
+    private void lookForLogon() throws IOException, InvalidMessage, FieldNotFound, ConfigError
     {
         final String first = transport.poll();
         final boolean isLate = System.nanoTime() - connectedNs >= settings.logonTimeout.toNanos();
@@ -236,9 +206,9 @@ final class Link extends ApplicationAdapter
             LinkLoop.leave();
             logonArrival = settings.clock.instant();
             hasAsked = true;
-            final Message logon = admit(first);
+            logon = admit(first);
             desk = desks.apply(this, logon);
-            open(logon);
+            open();
             receive(first);
             // The Logon is answered before the first tick.
             cycles.takeTick();
@@ -259,7 +229,8 @@ final class Link extends ApplicationAdapter
         expect(MessageUtils.isLogon(first), "expected a Logon first");
         final SessionID id = MessageUtils.getReverseSessionID(first);
         version = FixVersion.of(id.getBeginString());
-        definition = registry.find(id.getTargetCompID()).orElse(null);
+        found = definitions.find(id.getTargetCompID()).orElse(null);
+        definition = found == null ? null : found.definition();
         expect(definition != null && definition.venueCompId.equals(id.getSenderCompID()) &&
             definition.versions.contains(version), "there is no session " + id);
         log = new SessionLog(definition.compId + " at " + transport.getRemoteAddress());
@@ -271,14 +242,20 @@ final class Link extends ApplicationAdapter
         return version.parse(first);
     }
 
-    private void open(final Message logon) throws IOException, SQLException, ConfigError, FieldNotFound
+    private void open() throws IOException, ConfigError, FieldNotFound
     {
         final SessionID id = new SessionID(version.beginString(), definition.venueCompId, definition.compId);
-        store = new SessionStore(settings, definition, journals);
+        store = new SessionStore(
+            SessionStore.directory(settings.directory, definition), settings.clock, settings.retention);
         application = desk.open();
+        openedNs = System.nanoTime();
         if (isResetDue() || definition.isResetOnDisconnect ||
             store.get(Mark.SESSION_ID_HASH) != id.toString().hashCode())
         {
+            if (desk.awaitsGap())
+            {
+                desk.onGap(0);
+            }
             store.reset();
             store.set(Mark.SESSION_ID_HASH, id.toString().hashCode());
         }
@@ -307,7 +284,7 @@ final class Link extends ApplicationAdapter
         resends = new Resends(this, desk, logonRoute, settings.clock);
     }
 
-    private void serve() throws IOException, SQLException
+    private void serve() throws IOException
     {
         if (cycles.takeTick())
         {
@@ -326,18 +303,9 @@ final class Link extends ApplicationAdapter
         {
             wake();
         }
-        final CompletableFuture<Void> synced = store.beginCommit(cycles.loop());
-        synced.whenComplete((done, failure) -> cycles.loop().execute(() -> attempt(() -> endCycle(synced))));
-    }
-
-    private void endCycle(final CompletableFuture<Void> synced) throws IOException, SQLException
-    {
-        JournalFile.await(synced);
+        store.commit();
         final boolean isDone = desk.afterCommit();
-        if (transport.flush())
-        {
-            store.commitAhead();
-        }
+        flush();
         if (!session.isLoggedOn() || transport.isEnded())
         {
             disconnect();
@@ -350,6 +318,14 @@ final class Link extends ApplicationAdapter
         cycles.rest();
     }
 
+    /** Commits, and sends what was held back until then. */
+    void flush() throws IOException
+    {
+        store.commit();
+        desk.beforeSending();
+        transport.flush();
+    }
+
     private void disconnect() throws IOException
     {
         LinkLoop.leave();
@@ -360,6 +336,7 @@ final class Link extends ApplicationAdapter
         {
             LockSupport.parkNanos(RETRY_NS);
         }
+        desk.onDisconnected();
         end();
     }
 
@@ -381,11 +358,6 @@ final class Link extends ApplicationAdapter
 
     private void onTick() throws IOException
     {
-        if (!registry.isCurrent(definition))
-        {
-            logOut(registry.find(definition.compId).isPresent() ? "an operator has changed the session" :
-                "an operator has removed the session");
-        }
         if (isResetDue())
         {
             logOut("daily reset: log on again with sequence number 1");
@@ -410,18 +382,46 @@ final class Link extends ApplicationAdapter
     /** Returns whether the next cycle has to go on at once. */
     private boolean read() throws IOException
     {
+        if (desk.awaitsGap() && session.isLoggedOn() && !learnGap())
+        {
+            return false;
+        }
         int count = 0;
         for (; count < MESSAGES_PER_CYCLE && !desk.isFull() && !transport.isFull(); count++)
         {
-            final String text = heldLogout != null ? heldLogout : transport.poll();
-            heldLogout = text != null && desk.delaysLogout() && text.contains("\00135=5\001") ? text : null;
-            if (text == null || heldLogout != null)
+            final String text = inbox.poll(desk.delaysLogout());
+            if (text == null)
             {
                 break;
             }
             receive(text);
         }
         return count == MESSAGES_PER_CYCLE || transport.isFull();
+    }
+
+    /** After a takeover, nothing but a Logout reaches the engine until the broker has said which messages he lacks. */
+    private boolean learnGap() throws IOException
+    {
+        final OptionalInt missed = inbox.findGap();
+        if (missed.isEmpty() && System.nanoTime() - openedNs < GAP_NS_MAX)
+        {
+            final String logout = inbox.takeLogout();
+            if (logout != null)
+            {
+                receive(logout);
+            }
+            return false;
+        }
+        desk.onGap(missed.orElse(0));
+        // The engine now expects an earlier number. One in the Logon's place has it ask for those between.
+        final Message standIn = Reports.message(MsgType.HEARTBEAT);
+        for (final int tag : List.of(BeginString.FIELD, SenderCompID.FIELD, TargetCompID.FIELD, MsgSeqNum.FIELD,
+            SendingTime.FIELD))
+        {
+            standIn.getHeader().setString(tag, logon.getHeader().getOptionalString(tag).orElseThrow());
+        }
+        receive(standIn.toString());
+        return true;
     }
 
     private void receive(final String text) throws IOException
@@ -437,12 +437,9 @@ final class Link extends ApplicationAdapter
                 missedSeqNum = 0;
             }
             final int seqNum = message.getHeader().getInt(MsgSeqNum.FIELD);
-            behindGap.add(seqNum);
-            behindGap.headSet(store.getNextTargetMsgSeqNum()).clear();
-            behindGapBytes += behindGap.contains(seqNum) ? text.length() : behindGap.isEmpty() ? -behindGapBytes : 0;
-            if (behindGap.size() > BEHIND_GAP_MAX || behindGapBytes > WAITING_BYTES_MAX)
+            if (!inbox.onReceived(seqNum, text.length(), store.getNextTargetMsgSeqNum()))
             {
-                session.logout("more than " + BEHIND_GAP_MAX + " messages wait behind a gap, or more than 1 MiB");
+                session.logout("more than " + Inbox.BEHIND_GAP_MAX + " messages wait behind a gap, or more than 1 MiB");
                 session.next();
                 session.disconnect("the gap is not filled", true);
             }
@@ -493,6 +490,11 @@ final class Link extends ApplicationAdapter
             throw new IncorrectTagValue(NewSeqNo.FIELD);
         }
         application.fromAdmin(message, id);
+        final boolean isReset = message.isSetField(ResetSeqNumFlag.FIELD) && message.getBoolean(ResetSeqNumFlag.FIELD);
+        if (MsgType.LOGON.equals(type) && desk.awaitsGap() && (isReset || missedSeqNum != 0))
+        {
+            desk.onGap(isReset ? 0 : missedSeqNum);
+        }
         if (MsgType.RESEND_REQUEST.equals(type))
         {
             // The engine gets the request for the last page.
@@ -503,19 +505,19 @@ final class Link extends ApplicationAdapter
         }
     }
 
-    private void agreeTo(final Message logon) throws FieldNotFound, RejectLogon
+    private void agreeTo(final Message message) throws FieldNotFound, RejectLogon
     {
-        if (definition.heartbeatSeconds != 0 && definition.heartbeatSeconds != logon.getInt(HeartBtInt.FIELD))
+        if (definition.heartbeatSeconds != 0 && definition.heartbeatSeconds != message.getInt(HeartBtInt.FIELD))
         {
             throw new RejectLogon("expected HeartBtInt=" + definition.heartbeatSeconds);
         }
-        isTest = logon.isSetField(TestMessageIndicator.FIELD) && logon.getBoolean(TestMessageIndicator.FIELD);
+        isTest = message.isSetField(TestMessageIndicator.FIELD) && message.getBoolean(TestMessageIndicator.FIELD);
         if (isTest && !settings.isForTests)
         {
             throw new RejectLogon("TestMessageIndicator (464): expected N, as this venue's orders are real. " +
                 "The operator of a test venue allows Y with --fix-test-venue");
         }
-        final int bytesMax = logon.isSetField(MaxMessageSize.FIELD) ? logon.getInt(MaxMessageSize.FIELD) : 0;
+        final int bytesMax = message.isSetField(MaxMessageSize.FIELD) ? message.getInt(MaxMessageSize.FIELD) : 0;
         if (bytesMax != 0 && bytesMax < MAX_MESSAGE_SIZE_MIN)
         {
             throw new RejectLogon("MaxMessageSize (383): expected at least " + MAX_MESSAGE_SIZE_MIN);
@@ -524,19 +526,19 @@ final class Link extends ApplicationAdapter
             bytes -> logOut("a message for you has " + bytes + " bytes: log on with a higher MaxMessageSize (383)"));
     }
 
-    private void findMissed(final Message logon) throws FieldNotFound, RejectLogon
+    private void findMissed(final Message message) throws FieldNotFound, RejectLogon
     {
-        if (logon.isSetField(NextExpectedMsgSeqNum.FIELD))
+        if (message.isSetField(NextExpectedMsgSeqNum.FIELD))
         {
             logonSeqNum = store.getNextSenderMsgSeqNum();
-            final int next = logon.getInt(NextExpectedMsgSeqNum.FIELD);
+            final int next = message.getInt(NextExpectedMsgSeqNum.FIELD);
             if (next < 1 || next > logonSeqNum)
             {
                 throw new RejectLogon("NextExpectedMsgSeqNum (789): expected 1 to " + logonSeqNum + ", actual " + next);
             }
             missedSeqNum = next < logonSeqNum ? next : 0;
             // The link resends in the engine's place.
-            logon.removeField(NextExpectedMsgSeqNum.FIELD);
+            message.removeField(NextExpectedMsgSeqNum.FIELD);
         }
     }
 
@@ -633,6 +635,11 @@ final class Link extends ApplicationAdapter
     Duration sinceLogonArrived()
     {
         return Duration.between(logonArrival, settings.clock.instant());
+    }
+
+    Definitions.Found found()
+    {
+        return found;
     }
 
     SessionDefinition definition()

@@ -5,14 +5,14 @@ import org.agrona.concurrent.NanoClock;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs the steps of all FIX connections on one thread, in the order in which they come. The journal's sync is a step
- * too, so all sessions that were ready before it share it.
+ * Runs the steps of all FIX connections on one thread, in the order in which they come.
  *
  * <p>No session waits for another. A step that is about to wait calls {@link #leave()}, and another thread goes on with
  * the other steps. The same happens to a step that has taken a few milliseconds when a new one comes. For any thread.
@@ -22,6 +22,7 @@ final class LinkLoop implements Executor
     static final long STEP_NS_MAX = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final long THREAD_START_NS_MAX = TimeUnit.SECONDS.toNanos(1);
+    private static final int WAIT_SECONDS = 30;
     private static final int IDLE_THREAD_SECONDS = 10;
     private static final ThreadLocal<Runner> OF_THREAD = new ThreadLocal<>();
 
@@ -47,6 +48,17 @@ final class LinkLoop implements Executor
         {
             own.handOver();
         }
+    }
+
+    /** Waits for an answer of the venue or the records, without holding up other sessions. */
+    static <T> T await(final CompletableFuture<T> answer)
+    {
+        if (answer.isDone())
+        {
+            return answer.join();
+        }
+        leave();
+        return answer.copy().orTimeout(WAIT_SECONDS, TimeUnit.SECONDS).join();
     }
 
     @Override

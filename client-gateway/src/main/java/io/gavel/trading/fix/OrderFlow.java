@@ -1,47 +1,38 @@
 package io.gavel.trading.fix;
 
-import io.gavel.client.BackPressureException;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.OutOfReachException;
 import io.gavel.client.query.Futures;
 import io.gavel.schema.ExecType;
-import io.gavel.schema.OrdStatus;
 import io.gavel.schema.RejectReason;
-import io.gavel.trading.fix.OrderEntry.Outcome;
+import io.gavel.trading.fix.LoggedSession.Verdict;
+import io.gavel.trading.fix.Reports.Refusal;
 import io.gavel.trading.fix.SessionStore.Mark;
+import io.gavel.trading.fix.Submissions.Submitted;
 import io.gavel.trading.records.Attributed;
 import io.gavel.trading.records.Execution;
-import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.RecordsQuery;
 import io.gavel.trading.records.Update;
 import io.gavel.trading.records.Updates;
 import io.gavel.trading.records.VenueRestoredException;
 import io.gavel.trading.service.AccountListener;
-import io.gavel.trading.service.Lookups;
 import io.gavel.trading.service.Subscriptions;
 import io.gavel.trading.service.TradingService;
 import io.gavel.venue.Epochs;
 import org.agrona.CloseHelper;
-import quickfix.InvalidMessage;
+import org.agrona.collections.Long2ObjectHashMap;
 import quickfix.Message;
-import quickfix.MessageUtils;
-import quickfix.field.BeginString;
 import quickfix.field.BusinessRejectReason;
 import quickfix.field.ClOrdID;
 import quickfix.field.ExecRefID;
 import quickfix.field.MsgType;
 import quickfix.field.PossResend;
 
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -49,105 +40,78 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static io.gavel.trading.fix.LinkLoop.await;
 
 /**
- * Answers each request of a session once, and reports each event of its orders once and in order. A request is stored
- * before the venue sees it, and leaves the store in the commit that has its answer. For the link's cycles.
+ * Answers each request of a session once, and reports each event of its orders once and in order. A request is in the
+ * store from its arrival to its answer, and meanwhile goes through these states:
+ *
+ * <ol>
+ * <li><em>doubtful</em>, only if an earlier connection may have handed it in: the records are asked;</li>
+ * <li>one of the {@link Submissions}, until its {@link Outcome} is known;</li>
+ * <li><em>accepted</em>, until the event comes whose report answers it, or <em>replied</em> to, until the reports
+ *     before that reply are sent.</li>
+ * </ol>
+ *
+ * <p>For the link's cycles.
  */
 final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoCloseable
 {
     private static final int UNANSWERED_MAX = 2_048;
-    private static final int COMMANDS_MAX = 256;
-    private static final int OWN_COMMANDS = 4;
     private static final int EVENTS_MAX = 4_096;
-    private static final int WAIT_SECONDS = 30;
-    // A replace may wait for the records, and heartbeats must go on.
-    private static final long SUBMIT_NS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
-    private static final Pattern EXIT = Pattern.compile("exitOf:(\\d{1,18})");
+    private static final long RESEND_NS_MAX = TimeUnit.SECONDS.toNanos(3);
 
     private final Link link;
     private final SessionStore store;
+    private final SessionJournal journal;
+    private final TradingService service;
     private final Subscriptions subscriptions;
-    private final Lookups lookups;
-    private final Clock clock;
     private final Reports reports;
+    private final KnownOrders known;
+    private final OwnOrders own;
     private final OrderEntry entry;
-    private final Semaphore sharedCommands;
-    private final AtomicInteger commands = new AtomicInteger();
     private final Queue<Attributed> events = new LinkedBlockingQueue<>();
-    // A request waits, is submitted, and then stays in one of the last two until the events have come that far.
-    private final Deque<Request> waiting = new ArrayDeque<>();
-    private final Queue<Submitted> submitted = new ArrayDeque<>();
-    private final Map<Long, Request> accepted = new HashMap<>();
-    private final Queue<Reply> replies =
-        new PriorityQueue<>(Comparator.comparingLong(Reply::afterSeq).thenComparingLong(reply -> reply.request.id()));
-    // In doubt until an outage is over, or their event comes. They hold up nothing.
-    private final List<Parked> parked = new ArrayList<>();
+    private final List<Request> doubtful = new ArrayList<>();
+    private final Submissions submissions;
+    private final Long2ObjectHashMap<Request> accepted = new Long2ObjectHashMap<>();
+    private final Queue<Replied> replied =
+        new PriorityQueue<>(Comparator.comparingLong(Replied::afterSeq).thenComparingLong(each -> each.request.id()));
     private volatile long heardSeq;
+    private volatile Updates.Subscription subscription;
+    private ReportPosition position;
+    private long begunNs;
     private long acceptedSeq;
-    private int inDoubt;
     private int unanswered;
     private int unansweredBytes;
     private int massRequests;
     private boolean isStalled;
-    // A mass request that is unanswered. Nothing passes it, so that it means the same orders if it is repeated.
-    private Request barrier;
-    private Updates.Subscription subscription;
-    private Epochs sessionEpochs;
-    // Of a restore, until it is sent. The store stays in its old epoch until then, so no crash can drop it.
-    private Message notice;
 
-    /** The events up to {@code heardSeq} happened before it. */
-    private record Submitted(Request request, long heardSeq, CompletableFuture<Outcome> outcome)
+    /** @param verdictNumber what the journal has to save first; 0 for nothing. */
+    private record Replied(Request request, long afterSeq, Outcome outcome, long verdictNumber)
     {
     }
 
-    private record Parked(Request request, OutOfReachException outage)
-    {
-        boolean isAnsweredBy(final ExecutionReport event)
-        {
-            return request.isDoneBy(event) && (!request.is(MsgType.ORDER_CANCEL_REQUEST) ||
-                request.target().orderId() == event.orderId() || event.clOrdId().equals(request.target().clOrdId()));
-        }
-    }
-
-    private record Reply(Request request, long afterSeq, List<Message> messages)
-    {
-    }
-
-    OrderFlow(final Link link, final TradingService service, final Reports reports, final Semaphore sharedCommands)
+    OrderFlow(final Link link, final TradingService service, final SessionJournal journal, final Reports reports,
+        final Semaphore sharedCommands)
     {
         this.link = link;
-        subscriptions = service.subscriptions();
-        lookups = service.lookups();
-        clock = service.trading().clock();
+        this.service = service;
+        this.journal = journal;
         this.reports = reports;
-        this.sharedCommands = sharedCommands;
         store = link.store();
-        entry = new OrderEntry(service, link.definition(), reports);
-    }
-
-    static <T> T await(final CompletableFuture<T> answer)
-    {
-        if (answer.isDone())
-        {
-            return answer.join();
-        }
-        LinkLoop.leave();
-        return answer.copy().orTimeout(WAIT_SECONDS, TimeUnit.SECONDS).join();
+        subscriptions = service.subscriptions();
+        known = new KnownOrders(journal.key());
+        own = new OwnOrders(store, journal.key());
+        submissions = new Submissions(sharedCommands);
+        entry = new OrderEntry(service, link.definition(), journal, reports, known, this::hears);
     }
 
     /** Takes the time that the broker's clock shows now. */
     void onClock(final Instant time)
     {
-        entry.brokerLag = Duration.between(time, clock.instant());
+        entry.answers.brokerLag = Duration.between(time, service.trading().clock().instant());
     }
 
     /** Goes on where the store ends, or replays from behind an ExecID unless that is {@code FROM_NOW}. */
@@ -160,60 +124,42 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
             lastExecId <= epochs.id(newestSeq), "LastExecID: expected at most " + epochs.id(newestSeq));
         // Nothing is changed before the records have this epoch.
         await(subscriptions.keptAfter(participantId, newestSeq));
-        enter(epochs, lastExecId);
+        position = new ReportPosition(store, epochs, lastExecId);
+        reports.epoch(epochs.current());
         final boolean isBlank = !store.has(Mark.REPORTED_SEQ);
-        final long reportedSeq = isBlank ? newestSeq : reportedSeq();
-        recover(reportedSeq);
-        entry.isPastMissing = inDoubt > 0 && await(subscriptions.keptAfter(participantId, reportedSeq)) > reportedSeq;
+        final long reportedSeq = isBlank ? newestSeq : position.everReportedSeq();
         long afterSeq = isBlank ? newestSeq : store.get(Mark.REPORTED_SEQ);
+        store.requests().forEach(stored -> add(Request.stored(stored.getKey(), stored.getValue())));
+        final boolean hasDoubts = unanswered > 0 || awaitsResends();
+        entry.answers.isPastMissing =
+            hasDoubts && await(subscriptions.keptAfter(participantId, answerableAfterSeq())) > answerableAfterSeq();
+        lookUpDoubtful();
         if (lastExecId != Subscriptions.FROM_NOW)
         {
             // No event is skipped that may answer a request.
-            final long lastSeq = epochs.seq(lastExecId);
-            afterSeq = accepted.isEmpty() && waiting.isEmpty() ? lastSeq : Math.min(lastSeq, reportedSeq);
-            // A store that has never seen a request may stand for one that was lost.
-            if (!store.has(Mark.REQUEST_ID))
-            {
-                await(entry.read(reader -> reader.orders(new RecordsQuery(participantId, 0).limit(1)))).rows()
-                    .forEach(newest -> store.set(Mark.ADOPTED_NS, newest.placedNs()));
-            }
+            afterSeq = hasDoubts ? Math.min(epochs.seq(lastExecId), afterSeq) : epochs.seq(lastExecId);
+            adoptOrdersOfLostStore();
         }
         afterSeq = kept(participantId, afterSeq);
         subscription = await(subscriptions.follow(participantId, epochs.id(afterSeq), this));
         store.set(Mark.REPLAYED_SEQ, Math.min(reportedSeq, newestSeq));
         store.set(Mark.REPORTED_SEQ, afterSeq);
+        begunNs = System.nanoTime();
+        entry.answers.loadOpenOrders(link.definition().isDropCopy);
     }
 
-    /** Takes the store into the venue's epoch, and tells the broker what a restore has lost. */
-    private void enter(final Epochs epochs, final long lastExecId)
+    /** A session that neither store nor log has seen may stand for one that was lost. */
+    private void adoptOrdersOfLostStore()
     {
-        final long venueId = store.get(Mark.VENUE_ID);
-        SessionDefinition.expect(venueId == 0 || venueId == epochs.venueId(), "the session's store is of venue " +
-            venueId + ", and this is venue " + epochs.venueId() + ": the operator has to move the store away");
-        final long keptSeq = Math.min(epochs.isLost(lastExecId) ? epochs.seq(lastExecId) : Long.MAX_VALUE,
-            store.has(Mark.REPORTED_SEQ) ? epochs.keptSeq((int)store.get(Mark.EPOCH)) : Long.MAX_VALUE);
-        if (keptSeq != Long.MAX_VALUE)
+        if (!store.has(Mark.REQUEST_ID) && journal.logged().isBlank())
         {
-            final long commonSeq = epochs.keptSeq((int)store.get(Mark.EPOCH), store.get(Mark.EPOCH_AFTER_SEQ));
-            Stream.of(Mark.REPORTED_SEQ, Mark.REPLAYED_SEQ).filter(store::has)
-                .forEach(mark -> store.set(mark, Math.min(store.get(mark), commonSeq)));
-            store.onRestore(commonSeq);
-            notice = Reports.news("The venue was restored", "Reports with an ExecID from " + (epochs.id(keptSeq) + 1) +
-                " to " + (epochs.id(keptSeq + 1) - 1) + " are void: ask for the status of your orders");
+            final RecordsQuery newest = new RecordsQuery(link.definition().participantId, 0).limit(1);
+            await(entry.answers.read(reader -> reader.orders(newest))).rows().forEach(order ->
+            {
+                store.raise(Mark.ADOPTED_NS, order.placedNs());
+                store.raise(Mark.UNNAMED_NS, order.placedNs());
+            });
         }
-        sessionEpochs = epochs;
-        reports.epoch(epochs.current());
-        if (notice == null)
-        {
-            storeEpoch();
-        }
-    }
-
-    private void storeEpoch()
-    {
-        store.set(Mark.VENUE_ID, sessionEpochs.venueId());
-        store.set(Mark.EPOCH, sessionEpochs.current());
-        store.set(Mark.EPOCH_AFTER_SEQ, sessionEpochs.afterSeq());
     }
 
     private long kept(final int participantId, final long afterSeq)
@@ -233,62 +179,9 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
     /** The order is the session's all the same, so its later fills are reported. */
     private void onAnswerNotKept(final Request request)
     {
-        Optional.ofNullable(entry.order(request)).ifPresent(order -> own(order.orderId(), request));
+        entry.answers.orderOf(request).filter(order -> order.order().isOpen())
+            .ifPresent(order -> own.onAnswer(order, request));
         onAnswered(request);
-    }
-
-    /** Later reports go to whoever has placed the order, or has last replaced it with a route of his own. */
-    private void own(final long orderId, final Request request)
-    {
-        final Route before = store.route(orderId);
-        final Route asker = Route.backTo(request.message());
-        final Route route = switch (request.type())
-        {
-            case MsgType.NEW_ORDER_SINGLE -> asker;
-            case MsgType.ORDER_CANCEL_REPLACE_REQUEST -> asker.or(before);
-            default -> before.or(asker);
-        };
-        store.addOrder(orderId);
-        if (!route.equals(before))
-        {
-            store.setRoute(orderId, route);
-        }
-    }
-
-    /** The exit of a bracket begins with the route of its entry. */
-    private Route route(final OrderRecord order)
-    {
-        final Route route = store.route(order.orderId());
-        return route.isNone() ? store.route(parentId(order)) : route;
-    }
-
-    private void recover(final long reportedSeq)
-    {
-        final List<Request> requests = store.requests().stream().map(OrderFlow::stored).toList();
-        final List<Optional<Outcome>> outcomes = requests.isEmpty() ? List.of() : await(entry.read(
-            reader -> requests.stream().map(request -> entry.done(reader, request, reportedSeq)).toList()));
-        requests.forEach(request -> count(request, 1));
-        for (int i = 0; i < requests.size(); i++)
-        {
-            if (outcomes.get(i).isEmpty() || !accept(requests.get(i), outcomes.get(i).get().eventSeq()))
-            {
-                waiting.add(requests.get(i));
-                inDoubt++;
-            }
-        }
-    }
-
-    private static Request stored(final Map.Entry<Long, String> row)
-    {
-        try
-        {
-            final FixVersion version = FixVersion.of(MessageUtils.getStringField(row.getValue(), BeginString.FIELD));
-            return new Request(row.getKey(), version.parse(row.getValue()), true);
-        }
-        catch (final InvalidMessage e)
-        {
-            throw new IllegalStateException("the store has a request that can't be read", e);
-        }
     }
 
     boolean hasBegun()
@@ -298,7 +191,7 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
 
     boolean isFull()
     {
-        return unanswered >= UNANSWERED_MAX || unansweredBytes > Link.WAITING_BYTES_MAX;
+        return unanswered >= UNANSWERED_MAX || unansweredBytes > Inbox.WAITING_BYTES_MAX;
     }
 
     /** Whether the end of the connection would leave requests undone that wait behind a mass request. */
@@ -307,17 +200,54 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
         return massRequests > 0;
     }
 
-    void take(final Message message)
+    /** After a takeover, the broker resends what the former owner may have read. */
+    private boolean awaitsResends()
     {
-        final Request request = new Request(store.addRequest(message.toRawString()), message, false);
-        count(request, 1);
-        waiting.add(request);
+        return store.get(Mark.RECEIVED_SEQ_NUM) < store.get(Mark.RESENT_SEQ_NUM);
     }
 
-    private void onAnswered(final Request request)
+    private boolean isOfFormerOwner(final Request request)
     {
-        count(request, -1);
-        store.removeRequest(request.id());
+        return request.isInDoubt() && request.id() > store.get(Mark.RESET_REQUEST_ID) &&
+            request.seqNum() <= store.get(Mark.RESENT_SEQ_NUM);
+    }
+
+    /** No event up to this one answers a request that is unanswered. */
+    private long answerableAfterSeq()
+    {
+        return store.get(Mark.RESENT_SEQ_NUM) > store.answeredSeqNum() ?
+            store.get(Mark.REPORTED_SEQ) : position.everReportedSeq();
+    }
+
+    void take(final Message message)
+    {
+        add(new Request(store.addRequest(message.toRawString()), message, awaitsResends()));
+    }
+
+    /** Takes a request that is not to be executed, unless a former owner has. */
+    void refuse(final Message message, final Message reject)
+    {
+        if (awaitsResends())
+        {
+            take(message);
+            return;
+        }
+        final Request request = new Request(store.addRequest(message.toRawString()), message, false);
+        count(request, 1);
+        onOutcome(request, new Outcome(null, reject).withVerdict(new Refusal(RejectReason.NOT_PERMITTED, 0)));
+    }
+
+    private void add(final Request request)
+    {
+        count(request, 1);
+        if (request.isInDoubt() || !doubtful.isEmpty())
+        {
+            doubtful.add(request);
+        }
+        else
+        {
+            submissions.add(request);
+        }
     }
 
     private void count(final Request request, final int change)
@@ -327,106 +257,97 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
         massRequests += request.isMass() ? change : 0;
     }
 
+    private void lookUpDoubtful()
+    {
+        if (doubtful.isEmpty())
+        {
+            return;
+        }
+        final List<Optional<Outcome>> outcomes =
+            entry.answers.earlier(doubtful, this::isOfFormerOwner, answerableAfterSeq());
+        for (int i = 0; i < doubtful.size(); i++)
+        {
+            final Request request = doubtful.get(i);
+            final Outcome outcome = outcomes.get(i).orElse(null);
+            if (outcome != null && !outcome.isByEvent())
+            {
+                onOutcome(request, outcome);
+            }
+            else if (outcome == null || !accept(request, outcome.eventSeq()))
+            {
+                submissions.add(request);
+            }
+        }
+        doubtful.clear();
+        link.wake();
+    }
+
     /** Hands in the requests, all of which are committed. Returns false where some wait for room. */
     boolean submit()
     {
-        for (int i = parked.size() - 1; i >= 0 && barrier == null; i--)
+        if (!hasBegun())
         {
-            if (parked.get(i).outage.isOver())
-            {
-                waiting.addFirst(parked.remove(i).request);
-                inDoubt++;
-            }
+            return true;
         }
-        final long endNs = System.nanoTime() + SUBMIT_NS_MAX;
-        while (hasBegun() && barrier == null && !waiting.isEmpty())
+        lookUpDoubtful();
+        return submissions.submit(this::submit);
+    }
+
+    private Submitted submit(final Request request)
+    {
+        final long beforeSeq = request.isInDoubt() ? 0 : heardSeq;
+        final CompletableFuture<Outcome> outcome =
+            entry.submit(request, request.isInDoubt() ? answerableAfterSeq() : position.everReportedSeq());
+        outcome.whenComplete((value, failure) ->
         {
-            // A session has a few commands for itself, whatever the others send.
-            final int permits = commands.get() < OWN_COMMANDS ? 0 : 1;
-            if (System.nanoTime() - endNs > 0 || commands.get() >= COMMANDS_MAX || !sharedCommands.tryAcquire(permits))
+            // An acceptance is sent when its event comes, which wakes the link too.
+            if (failure != null || !value.isByEvent() || !events.isEmpty() || value.eventSeq() <= heardSeq)
             {
-                return false;
+                link.wake();
             }
-            commands.incrementAndGet();
-            final Request request = waiting.element();
-            final long beforeSeq = request.isInDoubt() ? 0 : heardSeq;
-            CompletableFuture<Outcome> outcome = completedFuture(null);
-            try
-            {
-                outcome = entry.submit(request, reportedSeq());
-            }
-            catch (final BackPressureException e)
-            {
-                return false;
-            }
-            finally
-            {
-                outcome.whenComplete((value, failure) ->
-                {
-                    commands.decrementAndGet();
-                    sharedCommands.release(permits);
-                });
-            }
-            outcome.whenComplete((value, failure) ->
-            {
-                // An acceptance is sent when its event comes, which wakes the link too.
-                if (failure != null || !value.messages().isEmpty() || !events.isEmpty() || value.eventSeq() <= heardSeq)
-                {
-                    link.wake();
-                }
-            });
-            submitted.add(new Submitted(waiting.remove(), beforeSeq, outcome));
-            if (request.isMass())
-            {
-                barrier = request;
-            }
-        }
-        return true;
+        });
+        return new Submitted(request, beforeSeq, outcome);
     }
 
     /** Sends what is due. An event waits until it is known whether it answers a request. */
     void report()
     {
-        if (hasBegun() && subscriptions.epochs().current() != sessionEpochs.current())
+        if (!hasBegun())
+        {
+            return;
+        }
+        if (subscriptions.epochs().current() != position.epoch())
         {
             // Answers that wait here may be of lost events. The next logon finds out.
             onFailure(new VenueRestoredException());
             return;
         }
-        if (hasBegun() && notice != null)
-        {
-            link.send(notice);
-            notice = null;
-            storeEpoch();
-        }
+        position.takeNotice().ifPresent(link::send);
         tellOfStall();
-        while (!submitted.isEmpty() && submitted.element().outcome.isDone())
+        for (Submitted next = submissions.pollDone(); next != null; next = submissions.pollDone())
         {
-            final Submitted next = submitted.remove();
-            inDoubt -= next.request.isInDoubt() ? 1 : 0;
-            if (next.outcome.handle((value, failure) -> Futures.cause(failure)).join() instanceof OutOfReachException e)
+            if (next.outcome().isCompletedExceptionally() &&
+                Futures.cause(next.outcome().exceptionNow()) instanceof OutOfReachException outage)
             {
-                onOutage(next.request, e);
+                onOutage(next.request(), outage);
             }
             else
             {
                 // Any other failure ends the connection, and the next logon finds the outcome.
-                onOutcome(next.request, next.outcome.join());
+                onOutcome(next.request(), next.outcome().join());
             }
         }
-        // What is in doubt behind a barrier was never submitted.
-        final boolean isDoubtful = barrier == null ? inDoubt > 0 : barrier.isInDoubt() && !submitted.isEmpty();
-        sendReplies();
-        while (!isDoubtful && !events.isEmpty() && isKnown(events.element().execution()))
+        final boolean areResendsComing = awaitsResends() && !isFull() && System.nanoTime() - begunNs < RESEND_NS_MAX;
+        final boolean hasDoubt = areResendsComing || !doubtful.isEmpty() || submissions.hasDoubt();
+        while (sendReplies() && !hasDoubt && !events.isEmpty() && isKnown(events.element().execution()))
         {
             onEvent(events.remove());
-            sendReplies();
         }
     }
 
     private void tellOfStall()
     {
-        final Optional<OutOfReachException> stall = hasBegun() ? lookups.stall() : Optional.empty();
+        final Optional<OutOfReachException> stall = service.lookups().stall();
         if (stall.isPresent() && !isStalled)
         {
             link.send(Reports.news("Reports are delayed", stall.get().getMessage() + ". Requests are still executed"));
@@ -438,46 +359,51 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
     private boolean isKnown(final Execution event)
     {
         final long eventSeq = event.eventSeq();
-        if (submitted.isEmpty() || eventSeq <= submitted.element().heardSeq)
-        {
-            return true;
-        }
         // A request may be executed before an earlier one. Only an answer has a command's number.
-        return eventSeq <= acceptedSeq && (accepted.containsKey(eventSeq) || event.report().clientSeq() == 0);
+        return submissions.isBeforeAll(eventSeq) ||
+            eventSeq <= acceptedSeq && (accepted.containsKey(eventSeq) || event.report().clientSeq() == 0);
     }
 
     private void onOutcome(final Request request, final Outcome outcome)
     {
-        if (!outcome.messages().isEmpty())
+        if (!outcome.isByEvent())
         {
-            replies.add(new Reply(request, Math.max(acceptedSeq, outcome.eventSeq()), outcome.messages()));
+            replied.add(new Replied(request, Math.max(acceptedSeq, outcome.eventSeq()), outcome, log(request, outcome)));
         }
         else if (!accept(request, outcome.eventSeq()))
         {
             // The broker asked for the same twice, and the event answers the first.
             final RejectReason reason = request.is(MsgType.ORDER_CANCEL_REQUEST) ?
                 RejectReason.UNKNOWN_ORDER : RejectReason.DUPLICATE_CL_ORD_ID;
-            replies.add(new Reply(request, acceptedSeq, await(entry.refuse(
-                new Request(request.id(), request.message(), false), new Reports.Refusal(reason, 0), 0)).messages()));
+            final Outcome refusal = await(entry.answers.refuse(request.inDoubt(false), new Refusal(reason, 0), 0));
+            replied.add(new Replied(request, acceptedSeq, refusal, 0));
         }
+    }
+
+    private long log(final Request request, final Outcome outcome)
+    {
+        // Nobody resends a request from before a reset.
+        return outcome.verdict() == null || request.id() <= store.get(Mark.RESET_REQUEST_ID) ? 0 :
+            journal.add(new Verdict(request.seqNum(), outcome.verdict().reason(), outcome.verdict().eventSeq()));
     }
 
     private void onOutage(final Request request, final OutOfReachException outage)
     {
         // An engine resends without its application's knowledge, so nobody would repeat a request that it has resent.
-        final boolean isResentByEngine = request.isRepeat() && !request.isPossResend();
-        final boolean mayHaveAnEarlierTry = !request.isMass() && (request.isInDoubt() || isResentByEngine);
+        final boolean mayHaveAnEarlierTry = !request.isMass() && (request.isInDoubt() || request.isResentByEngine());
         if (outage.mayBeDone() || mayHaveAnEarlierTry)
         {
-            parked.add(new Parked(new Request(request.id(), request.message(), true), outage));
+            submissions.park(request, outage);
             link.send(Reports.news("An answer is delayed",
                 "The outcome of " + request.text(ClOrdID.FIELD) + " follows when all of the venue is in reach"));
         }
         else
         {
             // A rejected order or an unknown status would say that the venue does not have it.
-            onOutcome(request, new Outcome(null, reports.businessReject(
-                request.message(), BusinessRejectReason.APPLICATION_NOT_AVAILABLE, outage.getMessage())));
+            final Outcome reject = new Outcome(null, reports.businessReject(
+                request.message(), BusinessRejectReason.APPLICATION_NOT_AVAILABLE, outage.getMessage()));
+            onOutcome(request,
+                request.isQuestion() ? reject : reject.withVerdict(new Refusal(RejectReason.SHARD_NOT_READY, 0)));
         }
     }
 
@@ -487,104 +413,85 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
         return accepted.putIfAbsent(eventSeq, request) == null;
     }
 
-    private void sendReplies()
+    /** Returns false where one is due, and waits for the journal. No report may pass it, as it tells a status. */
+    private boolean sendReplies()
     {
         // In a stall the earlier reports don't come, and an unanswered mass request would bar all later cancels.
-        final long dueSeq = isStalled && events.isEmpty() ? Long.MAX_VALUE : store.get(Mark.REPORTED_SEQ);
-        while (!replies.isEmpty() && replies.element().afterSeq <= dueSeq)
+        while (!replied.isEmpty() &&
+            (isStalled && events.isEmpty() || replied.element().afterSeq <= store.get(Mark.REPORTED_SEQ)))
         {
-            final Reply reply = replies.remove();
-            final Route asker = Route.backTo(reply.request.message());
-            reply.messages.forEach(answer -> link.send(asker.or(store.route(Reports.orderId(answer))).address(answer)));
-            onAnswered(reply.request);
-            barrier = barrier == reply.request ? null : barrier;
+            if (!journal.hasSaved(replied.element().verdictNumber))
+            {
+                return false;
+            }
+            final Replied next = replied.remove();
+            for (final Outcome.Reply reply : next.outcome.replies())
+            {
+                if (isOfFormerOwner(next.request))
+                {
+                    reply.message().getHeader().setBoolean(PossResend.FIELD, true);
+                }
+                final Route ofOrder = reply.order() == null ? Route.NONE : own.route(reply.order());
+                link.send(next.request.route().or(ofOrder).address(reply.message()));
+            }
+            onAnswered(next.request);
         }
+        return true;
+    }
+
+    private void onAnswered(final Request request)
+    {
+        count(request, -1);
+        store.removeRequest(request.id());
+        submissions.onAnswered(request);
     }
 
     private void onEvent(final Attributed attributed)
     {
-        final Execution execution = attributed.execution();
-        final ExecutionReport event = execution.report();
-        if (!parked.isEmpty() && event.eventSeq() > reportedSeq())
+        final ExecutionReport event = attributed.execution().report();
+        if (submissions.hasParked() && event.eventSeq() > answerableAfterSeq())
         {
-            parked.removeIf(each -> each.isAnsweredBy(event) && accept(each.request, event.eventSeq()));
+            submissions.unpark(event, request -> accept(request, event.eventSeq()));
         }
         final Request request = accepted.remove(event.eventSeq());
         if (request != null)
         {
             onAnswered(request);
-            own(event.orderId(), request);
+            own.onAnswer(attributed, request);
         }
-        if (request != null || link.definition().isDropCopy || isOwn(execution.order()) || mayBeOwn(execution))
+        // A rejected request has had its reply.
+        final boolean isRepliedTo = event.isRejected() && event.clientSeq() != 0;
+        if (request != null || link.definition().isDropCopy || !isRepliedTo && own.has(attributed))
         {
-            final Message report = reports.execution(attributed, request);
-            if (event.execType() == ExecType.TRADE_CANCEL || event.execType() == ExecType.TRADE_CORRECT)
-            {
-                entry.reversed(event).ifPresent(execId -> report.setString(ExecRefID.FIELD, execId.toString()));
-            }
-            if (event.eventSeq() <= store.get(Mark.REPLAYED_SEQ))
-            {
-                report.getHeader().setBoolean(PossResend.FIELD, true);
-            }
-            final Route asker = request == null ? Route.NONE : Route.backTo(request.message());
-            final Route route = route(execution.order());
-            link.send(asker.or(route).address(report));
-            entry.onReported(attributed);
-            keepWhileOpen(execution, route);
+            send(attributed, request);
         }
         store.set(Mark.REPORTED_SEQ, event.eventSeq());
     }
 
-    /** The exit of a bracket outlasts its entry, so the store has its id and route too. */
-    private void keepWhileOpen(final Execution execution, final Route route)
+    private void send(final Attributed attributed, final Request request)
     {
-        final OrderRecord order = execution.order();
-        if (link.definition().isDropCopy || order.orderId() < 0)
+        final ExecutionReport event = attributed.execution().report();
+        final Message report = reports.execution(attributed, request);
+        if (event.execType() == ExecType.TRADE_CANCEL || event.execType() == ExecType.TRADE_CORRECT)
         {
-            return;
+            entry.answers.reversed(event).ifPresent(execId -> report.setString(ExecRefID.FIELD, execId.toString()));
         }
-        if (!order.isOpen())
+        if (event.eventSeq() <= store.get(Mark.REPLAYED_SEQ))
         {
-            store.endOrder(execution.eventSeq(), order.orderId(), clock.millis());
+            report.getHeader().setBoolean(PossResend.FIELD, true);
         }
-        else if (order.terms().parentOrderId() != 0)
+        final Route route = own.route(attributed);
+        link.send((request == null ? route : request.route().or(route)).address(report));
+        if (!link.definition().isDropCopy)
         {
-            store.addOrder(order.orderId());
-            if (!route.isNone())
-            {
-                store.setRoute(order.orderId(), route);
-            }
+            own.onReported(attributed);
         }
     }
 
-    /** Where the store has deleted an order's id, a replayed report or a late bust is sent rather than dropped. */
-    private boolean mayBeOwn(final Execution execution)
+    /** For any thread: completes with whether the known orders have all events up to this one. */
+    private CompletableFuture<Boolean> hears(final long eventSeq)
     {
-        final long goneSeq = store.trimmer().goneEventSeq();
-        final ExecutionReport last = execution.order().last();
-        // The records don't know the status of an order that they have deleted.
-        return goneSeq != 0 && (execution.eventSeq() <= goneSeq || last.ordStatus() == OrdStatus.NULL_VAL ||
-            !execution.order().isOpen() && last.eventSeq() <= goneSeq);
-    }
-
-    private static long parentId(final OrderRecord order)
-    {
-        // The exit of a bracket that the venue rejects has no terms: only its id names the entry.
-        final Matcher exit = order.last().clientSeq() == 0 ? EXIT.matcher(order.last().clOrdId()) : null;
-        return exit != null && exit.matches() ? Long.parseLong(exit.group(1)) : order.terms().parentOrderId();
-    }
-
-    private boolean isOwn(final OrderRecord order)
-    {
-        final long parentId = parentId(order);
-        return order.placedNs() <= store.get(Mark.ADOPTED_NS) || store.hasOrder(order.orderId()) ||
-            parentId != 0 && store.hasOrder(parentId);
-    }
-
-    /** The newest event that was ever reported. */
-    private long reportedSeq()
-    {
-        return Math.max(store.get(Mark.REPORTED_SEQ), store.get(Mark.REPLAYED_SEQ));
+        return subscriptions.reached(eventSeq).thenApply(_ -> hasBegun() && subscription.deliveredSeq() >= eventSeq);
     }
 
     @Override
@@ -594,7 +501,12 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
         {
             if (update instanceof Execution execution)
             {
-                events.add(attribution.apply(execution));
+                final Attributed attributed = attribution.apply(execution);
+                if (!link.definition().isDropCopy)
+                {
+                    known.onExecution(attributed);
+                }
+                events.add(attributed);
                 heardSeq = execution.eventSeq();
             }
         }

@@ -8,12 +8,14 @@ import io.gavel.schema.OrdStatus;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.TimeInForce;
+import io.gavel.trading.fix.Outcome.Reply;
 import io.gavel.trading.http.Errors;
 import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.records.Attributed;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.Terms;
 import io.gavel.venue.Epochs;
+import quickfix.FieldMap;
 import quickfix.Group;
 import quickfix.Message;
 import quickfix.field.Account;
@@ -50,9 +52,12 @@ import quickfix.field.OrdStatusReqID;
 import quickfix.field.OrderID;
 import quickfix.field.OrderQty;
 import quickfix.field.OrigClOrdID;
+import quickfix.field.OrigSendingTime;
 import quickfix.field.Price;
 import quickfix.field.RefMsgType;
 import quickfix.field.RefSeqNum;
+import quickfix.field.SenderCompID;
+import quickfix.field.SendingTime;
 import quickfix.field.StopPx;
 import quickfix.field.Symbol;
 import quickfix.field.Text;
@@ -65,6 +70,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /** Writes what the venue says of orders, in one version of FIX. For any thread. */
 final class Reports
@@ -179,15 +186,15 @@ final class Reports
         return report;
     }
 
-    List<Message> massStatus(final Request request, final List<Attributed> orders)
+    List<Reply> massStatus(final Request request, final List<Attributed> orders)
     {
-        final List<Message> all = orders.isEmpty() ?
-            List.of(noOrder(request, new Refusal(RejectReason.UNKNOWN_ORDER, "no open orders", 0))) :
-            orders.stream().map(order -> status(request, order)).toList();
+        final List<Reply> all = orders.isEmpty() ?
+            List.of(new Reply(noOrder(request, new Refusal(RejectReason.UNKNOWN_ORDER, "no open orders", 0)), null)) :
+            orders.stream().map(order -> new Reply(status(request, order), order)).toList();
         for (int i = 0; i < all.size(); i++)
         {
-            all.get(i).setInt(TotNumReports.FIELD, orders.size());
-            all.get(i).setBoolean(LastRptRequested.FIELD, i == all.size() - 1);
+            all.get(i).message().setInt(TotNumReports.FIELD, orders.size());
+            all.get(i).message().setBoolean(LastRptRequested.FIELD, i == all.size() - 1);
         }
         return all;
     }
@@ -196,10 +203,10 @@ final class Reports
     {
         final Message report = message(MsgType.ORDER_MASS_CANCEL_REPORT);
         echo(request, report, ClOrdID.FIELD, MassCancelRequestType.FIELD, Symbol.FIELD, Mapping.SIDE.tag);
-        report.setString(OrderID.FIELD, execId(eventSeq));
+        report.setString(OrderID.FIELD, execId(request, eventSeq));
         if (version == FixVersion.FIX50SP2)
         {
-            report.setString(MassActionReportID.FIELD, execId(eventSeq));
+            report.setString(MassActionReportID.FIELD, execId(request, eventSeq));
         }
         report.setString(MassCancelResponse.FIELD, request.text(MassCancelRequestType.FIELD));
         return report;
@@ -269,7 +276,7 @@ final class Reports
     private Message besideOrder(final Request request, final Refusal refusal, final Attributed order)
     {
         final Message report = request.is(MsgType.NEW_ORDER_SINGLE) ?
-            order(order, ExecType.REJECTED, rejectionId(refusal.eventSeq)) : status(request, order);
+            order(order, ExecType.REJECTED, rejectionId(request, refusal.eventSeq)) : status(request, order);
         echo(request, report, ClOrdID.FIELD);
         setTime(report, TransactTime.FIELD, clock.instant());
         Mapping.ORD_REJ_REASON.write(report, refusal.reason, version);
@@ -279,7 +286,7 @@ final class Reports
     private Message noOrder(final Request request, final Refusal refusal)
     {
         final Message report = request.is(MsgType.NEW_ORDER_SINGLE) ?
-            blank(ExecType.REJECTED, OrdStatus.REJECTED, rejectionId(refusal.eventSeq)) :
+            blank(ExecType.REJECTED, OrdStatus.REJECTED, rejectionId(request, refusal.eventSeq)) :
             blank(ExecType.ORDER_STATUS, OrdStatus.REJECTED, STATUS_EXEC_ID);
         echo(request, report, ClOrdID.FIELD, Account.FIELD, Symbol.FIELD, Mapping.SIDE.tag, Mapping.ORD_TYPE.tag,
             OrderQty.FIELD, CashOrderQty.FIELD, Price.FIELD, OrdStatusReqID.FIELD, MassStatusReqID.FIELD);
@@ -389,27 +396,30 @@ final class Reports
         return report;
     }
 
-    /** Of the order whose status an answer tells; 0 for none. */
-    static long orderId(final Message answer)
-    {
-        return !answer.isSetField(Mapping.ORD_STATUS.tag) ? 0 :
-            answer.getOptionalString(OrderID.FIELD).filter(Request::isGiven).map(Long::valueOf).orElse(0L);
-    }
-
     private static String orderId(final OrderRecord order)
     {
         return order == null || order.orderId() <= 0 ? Request.NO_ID : Long.toString(order.orderId());
     }
 
-    private String execId(final long eventSeq)
+    /** Without an event, the id follows from the request: any gateway gives the same when that is resent. */
+    private String execId(final Request request, final long eventSeq)
     {
-        return eventSeq == 0 ? "R-" + UUID.randomUUID() : Long.toString(Epochs.id(epoch, eventSeq));
+        if (eventSeq != 0)
+        {
+            return Long.toString(Epochs.id(epoch, eventSeq));
+        }
+        final FieldMap header = request.message().getHeader();
+        final int sentTag = header.isSetField(OrigSendingTime.FIELD) ? OrigSendingTime.FIELD : SendingTime.FIELD;
+        final String name = String.join("|", header.getOptionalString(SenderCompID.FIELD).orElseThrow(),
+            Integer.toString(request.seqNum()), request.text(ClOrdID.FIELD),
+            Long.toString(Request.time(header, sentTag).toEpochMilli()));
+        return "R-" + UUID.nameUUIDFromBytes(name.getBytes(ISO_8859_1));
     }
 
     // A rejection may overtake earlier fills. As a number, it would be taken for the LastExecID, and skip them.
-    private String rejectionId(final long eventSeq)
+    private String rejectionId(final Request request, final long eventSeq)
     {
-        return eventSeq == 0 ? execId(0) : "R-" + execId(eventSeq);
+        return (eventSeq == 0 ? "" : "R-") + execId(request, eventSeq);
     }
 
     static Message news(final String headline, final String text)

@@ -29,6 +29,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import quickfix.FieldConvertError;
+import quickfix.InvalidMessage;
+import quickfix.MessageUtils;
+import quickfix.field.BeginString;
+import quickfix.field.MsgSeqNum;
 
 import static io.gavel.trading.fix.SessionDefinition.expect;
 
@@ -36,9 +40,10 @@ import static io.gavel.trading.fix.SessionDefinition.expect;
  * A broker's message about orders, read in the venue's terms. An IllegalArgumentException says what is wrong with it.
  *
  * @param id        in the session's store.
- * @param isInDoubt whether an earlier connection read it, so that the venue may have executed it.
+ * @param route     of its answer.
+ * @param isInDoubt whether an earlier connection may have read it, so that the venue may have executed it.
  */
-record Request(long id, Message message, boolean isInDoubt)
+record Request(long id, Message message, String type, Route route, boolean isInDoubt)
 {
     static final String MARKET_ON_CLOSE = "5";
     static final String LIMIT_ON_CLOSE = "B";
@@ -47,14 +52,43 @@ record Request(long id, Message message, boolean isInDoubt)
 
     private static final Duration FRESH = Duration.ofMinutes(2);
 
-    String type()
+    Request(final long id, final Message message, final boolean isInDoubt)
     {
-        return message.getHeader().getOptionalString(MsgType.FIELD).orElseThrow();
+        this(id, message, message.getHeader().getOptionalString(MsgType.FIELD).orElseThrow(), Route.backTo(message),
+            isInDoubt);
     }
 
-    boolean is(final String type)
+    /** One that an earlier connection has left in the store. */
+    static Request stored(final long id, final String text)
     {
-        return type.equals(type());
+        try
+        {
+            return new Request(id, FixVersion.of(MessageUtils.getStringField(text, BeginString.FIELD)).parse(text), true);
+        }
+        catch (final InvalidMessage e)
+        {
+            throw new IllegalStateException("the store has a request that can't be read", e);
+        }
+    }
+
+    Request inDoubt(final boolean isSo)
+    {
+        return new Request(id, message, type, route, isSo);
+    }
+
+    int seqNum()
+    {
+        return (int)number(message.getHeader(), MsgSeqNum.FIELD, 0);
+    }
+
+    boolean is(final String other)
+    {
+        return type.equals(other);
+    }
+
+    boolean isQuestion()
+    {
+        return is(MsgType.ORDER_STATUS_REQUEST) || is(MsgType.ORDER_MASS_STATUS_REQUEST);
     }
 
     boolean isMass()
@@ -77,6 +111,16 @@ record Request(long id, Message message, boolean isInDoubt)
     boolean isRepeat()
     {
         return isPossResend() || message.getHeader().getOptionalString(PossDupFlag.FIELD).equals(Optional.of("Y"));
+    }
+
+    boolean isFirstTry()
+    {
+        return !isInDoubt && !isRepeat();
+    }
+
+    boolean isResentByEngine()
+    {
+        return isRepeat() && !isPossResend();
     }
 
     /** When it was first sent, by the broker's clock. */

@@ -176,7 +176,7 @@ final class RequestFields
             return true;
         }
         final String known = instrument(symbol)
-            .map(each -> OrderFlow.await(listings.outsideIds()).get(each.base().assetId())).orElse("");
+            .map(each -> LinkLoop.await(listings.outsideIds()).get(each.base().assetId())).orElse("");
         if (source.isEmpty() || SecurityIDSource.ISINNUMBER.equals(source) || !ISIN.matcher(known).matches())
         {
             return id.equals(known);
@@ -187,7 +187,7 @@ final class RequestFields
 
     private Optional<Listing> instrument(final String symbol)
     {
-        return Optional.ofNullable(symbol).filter(Request::isGiven).map(listings::find).map(OrderFlow::await);
+        return Optional.ofNullable(symbol).filter(Request::isGiven).map(listings::find).map(LinkLoop::await);
     }
 
     private static String name(final Message request, final int tag)

@@ -16,13 +16,12 @@ import quickfix.field.SendingTime;
 import quickfix.field.TargetCompID;
 
 import java.io.IOException;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Sends a session's stored messages again, and fills the gaps between them. For the link's cycles. */
-record Resends(Link link, Link.Desk desk, Route logonRoute, Clock clock)
+record Resends(Link link, Desk desk, Route logonRoute, Clock clock)
 {
     /** So many messages are read from the store at once. */
     static final int PAGE = 1_000;
@@ -35,7 +34,7 @@ record Resends(Link link, Link.Desk desk, Route logonRoute, Clock clock)
     {
         final SessionStore store = link.store();
         int next = Math.max(1, first);
-        final int goneSeqNum = (int)store.trimmer().goneSeqNum();
+        final int goneSeqNum = store.goneSeqNum();
         if (next <= goneSeqNum)
         {
             link.publish(Reports.news("Messages are not kept",
@@ -46,7 +45,6 @@ record Resends(Link link, Link.Desk desk, Route logonRoute, Clock clock)
         {
             for (int from = Math.max(next, goneSeqNum + 1); (long)from + leftMax <= last; from += PAGE)
             {
-                store.commit();
                 desk.onResending();
                 final List<String> page = new ArrayList<>();
                 store.get(from, from + PAGE - 1, page);
@@ -54,10 +52,10 @@ record Resends(Link link, Link.Desk desk, Route logonRoute, Clock clock)
                 {
                     next = resend(link.version().parse(text), next);
                 }
-                link.transport().flush();
+                link.flush();
             }
         }
-        catch (final IOException | SQLException | InvalidMessage e)
+        catch (final IOException | InvalidMessage e)
         {
             throw new IllegalStateException("cannot resend", e);
         }

@@ -19,19 +19,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The definitions of sessions, a file for each. For any thread and process; fails by {@link UncheckedIOException}, or
- * by {@link UnknownFormatException}.
+ * Definitions of sessions as earlier releases kept them, a file for each. A gateway copies those into the venue that it
+ * has never had. For any thread and process; fails by {@link UncheckedIOException} or {@link UnknownFormatException}.
  */
 public final class SessionRegistry
 {
     private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
     private static final int VERSION = 1;
     private static final String SUFFIX = ".json";
-    private static final long FILE_TIME_STEP_MS = 2_000;
 
     private final Path directory;
     private final VersionFile versionFile;
-    private long comparedWrittenMs;
 
     public SessionRegistry(final Path fixDirectory)
     {
@@ -44,7 +42,7 @@ public final class SessionRegistry
         versionFile.check();
     }
 
-    /** Checks a definition, and adds or replaces it. A gateway logs a session out whose definition has changed. */
+    /** Checks a definition, and adds or replaces it. */
     public void put(final SessionDefinition session)
     {
         session.check();
@@ -108,21 +106,6 @@ public final class SessionRegistry
         {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** For the one link that has this registry, and asks of its own session. */
-    boolean isCurrent(final SessionDefinition session)
-    {
-        final long writtenMs = directory.resolve(session.compId + SUFFIX).toFile().lastModified();
-        if (writtenMs != 0 && writtenMs == comparedWrittenMs)
-        {
-            return true;
-        }
-        final boolean isSame =
-            find(session.compId).filter(now -> JSON.valueToTree(now).equals(JSON.valueToTree(session))).isPresent();
-        // A file that was written a moment ago may be written again with the same time.
-        comparedWrittenMs = isSame && System.currentTimeMillis() - writtenMs > FILE_TIME_STEP_MS ? writtenMs : 0;
-        return isSame;
     }
 
     private static boolean isName(final String compId)

@@ -1,102 +1,74 @@
 package io.gavel.trading.fix;
 
-import io.gavel.database.CheckpointHold;
-import io.gavel.database.Migration;
-import io.gavel.database.Schema;
-import io.gavel.database.Sql;
-import io.gavel.database.SqliteDatabase;
+import io.gavel.format.Boot;
 import io.gavel.format.Directories;
 import io.gavel.gateway.projection.Retention;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import org.agrona.CloseHelper;
+import org.agrona.collections.Long2ObjectHashMap;
 import quickfix.MessageStore;
 import quickfix.MessageUtils;
 import quickfix.SystemTime;
+import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 
 import java.io.IOException;
-import java.lang.System.Logger.Level;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.Date;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
-import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 /**
- * All that a session remembers, in one SQLite file that its owner keeps locked. Nothing counts before {@link #commit},
- * so sequence numbers, messages, unanswered requests and the place in the venue's events always agree. For one thread.
+ * What one gateway remembers of a session: its numbers, sent messages, unanswered requests and open orders. Nothing
+ * counts before {@link #commit}, so they always agree. It is a cache. It is whole after a killed process, and the
+ * {@link SessionJournal} says whether it may be trusted. For one thread.
  *
- * <p>Most commits go to a journal, whose syncs sessions share. The file is saved about once a second. Each save draws a
- * new key for the records that follow it, so the records with the file's key are exactly those that it lacks.
+ * <p>A record is a row of changes. Each has a letter, a number and a text.
  */
 final class SessionStore implements MessageStore, AutoCloseable
 {
-    private static final int SQLITE_BUSY = 5;
     private static final String DIRECTORY = "stores";
-    private static final String SUFFIX = ".db";
-    private static final String JOURNAL_SUFFIX = ".journal";
-    // A broker may be back before its last connection has let go.
-    private static final int LOCK_WAIT_MS = 1_000;
-    private static final long UNSAVED_NS_MAX = TimeUnit.SECONDS.toNanos(1);
-    private static final long EARLY_SAVE_NS = UNSAVED_NS_MAX * 9 / 10;
-    private static final int UNSAVED_BYTES_MAX = 256 * 1024;
-    private static final Random KEYS = new SecureRandom();
-    private static final List<String> SET_UP = List.of(
-        "PRAGMA locking_mode = EXCLUSIVE",
-        "PRAGMA journal_mode = WAL",
-        "PRAGMA synchronous = FULL",
-        // The log grows while a backup copies the file.
-        "PRAGMA journal_size_limit = " + (32 << 20),
-        "BEGIN EXCLUSIVE",
-        "COMMIT");
-    // A new Mark needs a breaking step, as older builds fail on its name.
-    private static final List<Migration> STEPS = List.of(Migration.additive(
-        "CREATE TABLE IF NOT EXISTS marks (name TEXT PRIMARY KEY, value INTEGER)",
-        "CREATE TABLE IF NOT EXISTS messages (seq_num INTEGER PRIMARY KEY, text TEXT)",
-        "CREATE TABLE IF NOT EXISTS requests (id INTEGER PRIMARY KEY, text TEXT)",
-        "CREATE TABLE IF NOT EXISTS orders (order_id INTEGER PRIMARY KEY)"),
-        Migration.additive("CREATE TABLE later_marks (name TEXT PRIMARY KEY, value INTEGER)"), StoreTrimmer.STEP,
-        Migration.additive("CREATE TABLE routes (order_id INTEGER PRIMARY KEY, fields TEXT)",
-        "CREATE TRIGGER order_gone AFTER DELETE ON orders " +
-        "BEGIN DELETE FROM routes WHERE order_id = old.order_id; END"));
+    private static final Retention NEW_STORE = new Retention(30, 1L << 30);
+    private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
+    private static final long THIS_BOOT = UUID.nameUUIDFromBytes(Boot.ID.getBytes(ISO_8859_1)).getMostSignificantBits();
+    private static final char MARK = 'N';
+    private static final char MESSAGE = 'M';
+    private static final char REQUEST = 'R';
+    private static final char ANSWERED = 'A';
+    private static final char ORDER = 'O';
+    private static final char ORDER_ENDED = 'E';
 
-    private final Connection connection;
-    private final Sql sql;
     private final Clock clock;
-    private final Retention kept;
-    private final Journals journals;
-    private final Path journalPath;
-    private final CheckpointHold hold;
+    private final Retention retention;
+    private final StoreLock lock;
+    private final Segments segments;
     private final Map<Mark, Long> marks = new EnumMap<>(Mark.class);
     private final Set<Mark> changed = EnumSet.noneOf(Mark.class);
-    private StoreTrimmer trimmer;
-    private Unsaved unsaved;
-    // Null until the first commit.
-    private JournalFile journal;
-    // Of the records since the last save, and when the first of them was written.
-    private int journaledBytes;
-    private long journaledNs;
-    // Whether the transaction has a change that no record can tell, or the file has no key.
-    private boolean mustSave;
-    // Spares a session without routes a look-up for each report.
-    private boolean hasRoutes;
+    private final Map<Long, String> requests = new LinkedHashMap<>();
+    private final Long2ObjectHashMap<Route> orders = new Long2ObjectHashMap<>();
+    private final ByteBuf record = Segments.clear(Unpooled.buffer());
+    // As of the last commit.
+    private int firstUnwrittenSeqNum;
+    private boolean mustBeginFile;
+    private int resets;
 
-    /** The numbers that are kept; each is 0 at first. */
+    /** The numbers that are kept; each is 0 at first. Files have their names. */
     enum Mark
     {
         SENT_SEQ_NUM, RECEIVED_SEQ_NUM, RESET_MS,
@@ -104,170 +76,168 @@ final class SessionStore implements MessageStore, AutoCloseable
         SESSION_ID_HASH,
         /** SendingTime of the last signed Logon. */
         SIGNED_MS,
-        /** Missing while no journal counts. A build that would overlook the journal fails on this name. */
-        JOURNAL_KEY,
-        /** The id of the last request. */
-        REQUEST_ID,
+        /** The ids of the last request, and of the last one before the reset. */
+        REQUEST_ID, RESET_REQUEST_ID,
         /** The reports up to this event were sent. */
         REPORTED_SEQ,
         /** Reports up to this event may have been sent before. */
         REPLAYED_SEQ,
-        /** After the loss of a store, the participant's orders up to this log time count as the session's. */
+        /** The store may lack orders of the session that were placed up to this log time. */
         ADOPTED_NS,
+        /** The events of some of its orders don't name the session. None was placed after this log time. */
+        UNNAMED_NS,
         /** The venue and the epoch that the events above are of, and the last event before that epoch. */
-        VENUE_ID, EPOCH, EPOCH_AFTER_SEQ;
-
-        /** The first builds fail on a name that they don't know in their table. */
-        private String table()
-        {
-            return compareTo(ADOPTED_NS) > 0 ? "later_marks" : "marks";
-        }
+        VENUE_ID, EPOCH, EPOCH_AFTER_SEQ,
+        /** The name by which the log knows this store. Missing until the store has been in the log. */
+        CACHE_ID,
+        /** After a takeover: the former owner may have read the broker's messages up to this number. */
+        RESENT_SEQ_NUM,
+        /** Messages up to this number are not kept. */
+        GONE_SEQ_NUM,
+        /** 1 for a store of a release that deleted nothing. The default limits don't apply to it. */
+        KEEPS_ALL,
+        /** The machine's boot in which it was written. */
+        BOOT,
+        /** When its newest file was begun, and last written. */
+        BEGUN_MS, WRITTEN_MS
     }
 
-    SessionStore(final Path fixDirectory, final SessionDefinition session) throws IOException, SQLException
+    SessionStore(final Path fixDirectory, final SessionDefinition session) throws IOException
     {
-        this(fixDirectory, session, Clock.systemUTC(), Retention.DEFAULT);
+        this(directory(fixDirectory, session), Clock.systemUTC(), Retention.DEFAULT);
     }
 
-    /** Fails where another connection, of any gateway, has the session. */
-    SessionStore(final Path fixDirectory, final SessionDefinition session, final Clock clock, final Retention kept)
-        throws IOException, SQLException
+    /** Takes over the store of an earlier release, if there is one. Fails where another connection has the session. */
+    SessionStore(final Path directory, final Clock clock, final Retention retention) throws IOException
     {
-        this(file(fixDirectory, session), new Journals(), clock, kept, LOCK_WAIT_MS);
-    }
-
-    /** The same with a journal that is shared. */
-    SessionStore(final FixAcceptor.Settings settings, final SessionDefinition session, final Journals journals)
-        throws IOException, SQLException
-    {
-        this(file(settings.directory, session), journals, settings.clock, settings.retention, LOCK_WAIT_MS);
-    }
-
-    private SessionStore(final Path file, final Journals journals, final Clock clock, final Retention kept,
-        final int lockWaitMs) throws IOException, SQLException
-    {
-        this.journals = journals;
         this.clock = clock;
-        this.kept = kept;
-        journalPath = withSuffix(file, JOURNAL_SUFFIX);
-        hold = new CheckpointHold(file);
-        final Schema schema = schema(file);
-        schema.inspect();
-        JournalFile.inspect(journalPath);
-        final Properties properties = new Properties();
-        properties.setProperty("jdbc.get_generated_keys", "false");
-        connection = DriverManager.getConnection("jdbc:sqlite:" + file, properties);
-        sql = Sql.caching(connection);
+        this.retention = retention;
+        final ReleasedStore released = new ReleasedStore(directory);
+        released.inspect();
+        lock = new StoreLock(Directories.create(directory));
         try
         {
-            Sql.execute(connection, "PRAGMA busy_timeout = " + lockWaitMs);
-            Sql.execute(connection, SET_UP.toArray(String[]::new));
-            connection.setAutoCommit(false);
-            schema.migrate(connection);
-            recover(true);
+            segments = new Segments(directory);
+            load(released);
         }
-        catch (final IOException | SQLException | RuntimeException e)
+        catch (final IOException | RuntimeException e)
         {
-            connection.close();
-            if (e instanceof SQLException failure && failure.getErrorCode() == SQLITE_BUSY)
-            {
-                throw new SQLException("the session is logged on already, here or at another gateway", e);
-            }
+            close();
             throw e;
         }
     }
 
     // A CompID that is given to another participant must not bring the messages of the first along.
-    private static Path file(final Path fixDirectory, final SessionDefinition session) throws IOException
+    static Path directory(final Path fixDirectory, final SessionDefinition session)
     {
-        return Directories.create(fixDirectory.resolve(DIRECTORY).resolve(session.compId))
-            .resolve((session.isDropCopy ? "drop-copy-" : "orders-") + session.participantId + SUFFIX);
+        return fixDirectory.resolve(DIRECTORY).resolve(session.compId)
+            .resolve((session.isDropCopy ? "drop-copy-" : "orders-") + session.participantId);
     }
 
-    private static Path withSuffix(final Path file, final String suffix)
-    {
-        return file.resolveSibling(file.getFileName().toString().replaceFirst("\\.\\w+$", suffix));
-    }
-
-    private static Schema schema(final Path file)
-    {
-        return new Schema(new SqliteDatabase(file), "FIX store", "marks", "marks", STEPS);
-    }
-
-    /** Refuses a store of an unknown format version. One that another gateway holds is checked at its next logon. */
-    static void inspect(final Path fixDirectory) throws IOException
-    {
-        for (final Path file : files(fixDirectory))
-        {
-            schema(file).inspect();
-            JournalFile.inspect(withSuffix(file, JOURNAL_SUFFIX));
-        }
-    }
-
-    /** Saves the stores that a killed gateway has left with a journal, so that each file is whole by itself. */
-    static void saveAbandoned(final FixAcceptor.Settings settings) throws IOException
-    {
-        for (final Path file : files(settings.directory))
-        {
-            try
-            {
-                if (Files.exists(withSuffix(file, JOURNAL_SUFFIX)))
-                {
-                    new SessionStore(file, new Journals(), settings.clock, settings.retention, 0).close();
-                }
-            }
-            catch (final IOException | SQLException | RuntimeException e)
-            {
-                SessionLog.LOGGER.log(Level.INFO, file + " keeps its journal: " + e.getMessage());
-            }
-        }
-    }
-
-    /** Opens one of the {@link #files} of a backup, which has no journals. */
-    static SessionStore ofBackup(final Path file) throws IOException, SQLException
-    {
-        Files.createFile(withSuffix(file, JOURNAL_SUFFIX));
-        return new SessionStore(file, new Journals(), Clock.systemUTC(), Retention.DEFAULT, 0);
-    }
-
-    static List<Path> files(final Path fixDirectory) throws IOException
+    /** What the folders of all sessions hold: the directories of stores, and the files of earlier releases. */
+    static List<Path> entries(final Path fixDirectory) throws IOException
     {
         final List<Path> all = new ArrayList<>();
         final Path stores = fixDirectory.resolve(DIRECTORY);
-        if (Files.isDirectory(stores))
+        for (final Path session : Files.isDirectory(stores) ? Directories.entries(stores) : List.<Path>of())
         {
-            for (final Path session : Directories.entries(stores).stream().filter(Files::isDirectory).toList())
-            {
-                try (DirectoryStream<Path> files = Files.newDirectoryStream(session, "*" + SUFFIX))
-                {
-                    files.forEach(all::add);
-                }
-            }
+            all.addAll(Files.isDirectory(session) ? Directories.entries(session) : List.of());
         }
         return all;
     }
 
-    /** Goes back to the last commit, and leaves the file whole without a journal. */
-    private void recover(final boolean mayHaveRecords) throws IOException, SQLException
+    /** Refuses a store of an unknown format version. */
+    static void inspect(final Path fixDirectory) throws IOException
     {
-        connection.rollback();
-        marks.clear();
-        refresh();
-        unsaved = new Unsaved();
-        trimmer = new StoreTrimmer(sql, kept);
-        final Long key = marks.remove(Mark.JOURNAL_KEY);
-        if (key != null)
+        for (final Path entry : entries(fixDirectory))
         {
-            if (mayHaveRecords)
+            if (Files.isDirectory(entry))
             {
-                JournalFile.read(journalPath, key, record -> unsaved.replay(record, marks));
+                Segments.inspect(entry);
             }
-            sql.update("DELETE FROM marks WHERE name = ?", Mark.JOURNAL_KEY.name());
-            save();
+            else if (ReleasedStore.isOne(entry))
+            {
+                ReleasedStore.of(entry).inspect();
+            }
         }
-        Files.deleteIfExists(journalPath);
-        hasRoutes = sql.number("SELECT EXISTS (SELECT 1 FROM routes)") != 0;
-        mustSave = true;
+    }
+
+    private void load(final ReleasedStore released) throws IOException
+    {
+        if (released.exists())
+        {
+            clear();
+            released.moveTo(this);
+            return;
+        }
+        final boolean isIntact = segments.open(this::replay);
+        firstUnwrittenSeqNum = getNextSenderMsgSeqNum();
+        if (!isIntact)
+        {
+            set(Mark.BOOT, 0);
+            commit();
+        }
+        else if (marks.isEmpty())
+        {
+            set(Mark.BOOT, THIS_BOOT);
+        }
+    }
+
+    private void replay(final ByteBuf from)
+    {
+        while (from.isReadable())
+        {
+            final char kind = (char)from.readByte();
+            final long number = from.readLong();
+            final String text = from.readCharSequence(from.readInt(), ISO_8859_1).toString();
+            switch (kind)
+            {
+                case MARK -> marks.put(Mark.valueOf(text), number);
+                case REQUEST -> requests.put(number, text);
+                case ANSWERED -> requests.remove(number);
+                case ORDER -> orders.put(number, text.isEmpty() ? Route.NONE : new Route(text));
+                case ORDER_ENDED -> orders.remove(number);
+                // Messages are read when they are asked for.
+                default -> { }
+            }
+        }
+    }
+
+    private void write(final char kind, final long number, final String text)
+    {
+        record.writeByte(kind).writeLong(number).writeInt(text.length()).writeCharSequence(text, ISO_8859_1);
+    }
+
+    /** False after a boot of the machine, as its last changes may not have reached the disk. */
+    boolean isWhole()
+    {
+        return get(Mark.BOOT) == THIS_BOOT;
+    }
+
+    /** Its owner has made up for what it may lack. */
+    void markWhole() throws IOException
+    {
+        segments.dropDamaged();
+        set(Mark.BOOT, THIS_BOOT);
+    }
+
+    /** Forgets everything. */
+    void clear()
+    {
+        marks.clear();
+        changed.clear();
+        requests.clear();
+        orders.clear();
+        dropMessages();
+        set(Mark.BOOT, THIS_BOOT);
+    }
+
+    private void dropMessages()
+    {
+        Segments.clear(record);
+        firstUnwrittenSeqNum = 1;
+        mustBeginFile = true;
+        set(Mark.GONE_SEQ_NUM, 0);
     }
 
     boolean has(final Mark mark)
@@ -286,160 +256,126 @@ final class SessionStore implements MessageStore, AutoCloseable
         changed.add(mark);
     }
 
+    void raise(final Mark mark, final long value)
+    {
+        set(mark, Math.max(get(mark), value));
+    }
+
+    /** Raises a mark of log time to the present. */
+    void raiseToNow(final Mark mark)
+    {
+        raise(mark, ChronoUnit.NANOS.between(Instant.EPOCH, clock.instant()));
+    }
+
     long addRequest(final String text)
     {
         final long id = get(Mark.REQUEST_ID) + 1;
         set(Mark.REQUEST_ID, id);
-        unsaved.addRequest(id, text);
+        putRequest(id, text);
         return id;
+    }
+
+    void putRequest(final long id, final String text)
+    {
+        requests.put(id, text);
+        write(REQUEST, id, text);
     }
 
     void removeRequest(final long id)
     {
-        unsaved.removeRequest(id);
+        requests.remove(id);
+        write(ANSWERED, id, "");
     }
 
     /** Those without an answer, oldest first. */
     List<Map.Entry<Long, String>> requests()
     {
-        unsaved.moveTo(sql);
-        return sql.list(row -> Map.entry(row.getLong(1), row.getString(2)),
-            "SELECT id, text FROM requests ORDER BY id");
+        return requests.entrySet().stream().map(each -> Map.entry(each.getKey(), each.getValue())).toList();
     }
 
-    void addOrder(final long orderId)
+    /** The broker's messages up to this number are all answered. */
+    int answeredSeqNum()
     {
-        unsaved.addOrder(orderId);
+        return requests.entrySet().stream().filter(each -> each.getKey() > get(Mark.RESET_REQUEST_ID)).findFirst()
+            .map(oldest -> Integer.parseInt(MessageUtils.getStringField(oldest.getValue(), MsgSeqNum.FIELD)) - 1)
+            .orElse((int)get(Mark.RECEIVED_SEQ_NUM));
     }
 
-    /** For an order that was added. The route is kept as long as the order's id. */
-    void setRoute(final long orderId, final Route route)
+    /** Adds an open order of the session, or gives it another route. */
+    void putOrder(final long orderId, final Route route)
     {
-        hasRoutes = true;
-        unsaved.setRoute(orderId, route.fields());
-    }
-
-    Route route(final long orderId)
-    {
-        if (!hasRoutes || orderId <= 0)
+        if (!route.equals(orders.put(orderId, route)))
         {
-            return Route.NONE;
+            write(ORDER, orderId, route.fields());
         }
-        final String fields = unsaved.route(orderId);
-        return fields != null ? new Route(fields) :
-            sql.list(row -> new Route(row.getString(1)), "SELECT fields FROM routes WHERE order_id = ?", orderId)
-            .stream().findAny().orElse(Route.NONE);
     }
 
-    /** Its id may be deleted once this time is long ago. */
-    void endOrder(final long eventSeq, final long orderId, final long nowMs)
+    void removeOrder(final long orderId)
     {
-        unsaved.endOrder(eventSeq, orderId, nowMs);
-    }
-
-    /** The orders that ended behind this event are open again. */
-    void onRestore(final long keptSeq)
-    {
-        unsaved.moveTo(sql);
-        trimmer.onRestore(keptSeq);
-        mustSave = true;
+        if (orders.remove(orderId) != null)
+        {
+            write(ORDER_ENDED, orderId, "");
+        }
     }
 
     boolean hasOrder(final long orderId)
     {
-        return unsaved.hasOrder(orderId) ||
-            sql.number("SELECT COUNT(*) FROM orders WHERE order_id = ?", orderId) != 0;
+        return orders.containsKey(orderId);
     }
 
-    StoreTrimmer trimmer()
+    Route route(final long orderId)
     {
-        return trimmer;
+        return orders.getOrDefault(orderId, Route.NONE);
     }
 
-    /** Returns once all changes are on disk. Without any, it still saves the file when that is due. */
-    void commit() throws IOException, SQLException
+    /** Messages up to this number are not kept. */
+    int goneSeqNum()
     {
-        JournalFile.await(beginCommit(Runnable::run));
+        return Math.max((int)get(Mark.GONE_SEQ_NUM), mustBeginFile ? 0 : segments.firstSeqNum() - 1);
     }
 
-    /**
-     * The same without waiting for the journal's sync. Nobody may use the store until the future has completed.
-     *
-     * @param writer as in {@link JournalFile#append}.
-     */
-    CompletableFuture<Void> beginCommit(final Executor writer) throws IOException, SQLException
+    /** How often the numbers were reset since it was opened. */
+    int resets()
     {
-        return beginCommit(UNSAVED_NS_MAX, writer);
+        return resets;
     }
 
-    /** A commit for a moment when nobody waits: it also makes a save that would soon hold up an order. */
-    void commitAhead() throws IOException, SQLException
+    /** Hands all changes to the operating system. */
+    void commit() throws IOException
     {
-        JournalFile.await(beginCommit(EARLY_SAVE_NS, Runnable::run));
-    }
-
-    private CompletableFuture<Void> beginCommit(final long unsavedNsMax, final Executor writer)
-        throws IOException, SQLException
-    {
-        // Whatever changes a table also moves a mark.
-        final boolean hasChanged = !changed.isEmpty();
-        if (hasChanged && (mustSave || journal.isFull()) || isSaveDue(unsavedNsMax))
+        // Whatever changes anything else also moves a mark.
+        if (changed.isEmpty())
         {
-            LinkLoop.leave();
-            marks.put(Mark.JOURNAL_KEY, KEYS.nextLong());
-            save();
-            if (journal == null || journal.isFull())
-            {
-                leaveJournal();
-                journal = journals.join(journalPath);
-            }
+            return;
         }
-        else if (hasChanged)
+        final long nowMs = clock.millis();
+        final long writtenMs = get(Mark.WRITTEN_MS);
+        set(Mark.WRITTEN_MS, nowMs);
+        if (mustBeginFile || segments.isFull() || nowMs - get(Mark.BEGUN_MS) > DAY_MS)
         {
-            return append(writer);
+            set(Mark.BEGUN_MS, nowMs);
+            marks.forEach((mark, value) -> write(MARK, value, mark.name()));
+            requests.forEach((id, text) -> write(REQUEST, id, text));
+            orders.forEachLong((orderId, route) -> write(ORDER, orderId, route.fields()));
+            segments.begin(record, firstUnwrittenSeqNum, writtenMs);
         }
-        return CompletableFuture.completedFuture(null);
-    }
-
-    private boolean isSaveDue(final long unsavedNsMax)
-    {
-        return journaledBytes + unsaved.record().readableBytes() > UNSAVED_BYTES_MAX ||
-            journaledBytes > 0 && System.nanoTime() - journaledNs > unsavedNsMax;
-    }
-
-    private CompletableFuture<Void> append(final Executor writer)
-    {
-        changed.forEach(mark -> unsaved.onMark(mark, get(mark)));
-        final CompletableFuture<Void> synced = journal.append(get(Mark.JOURNAL_KEY), unsaved.record(), writer);
-        journaledNs = journaledBytes == 0 ? System.nanoTime() : journaledNs;
-        journaledBytes += unsaved.record().readableBytes();
-        unsaved.record().clear();
+        else
+        {
+            changed.forEach(mark -> write(MARK, get(mark), mark.name()));
+            segments.append(record);
+        }
+        segments.trim(retention.orElse(NEW_STORE, get(Mark.KEEPS_ALL) == 0), nowMs);
+        Segments.clear(record);
         changed.clear();
-        return synced;
+        firstUnwrittenSeqNum = getNextSenderMsgSeqNum();
+        mustBeginFile = false;
     }
 
-    private void save() throws SQLException
+    /** The same, but returns only once all is on disk. */
+    void sync() throws IOException
     {
-        unsaved.moveTo(sql);
-        marks.forEach((mark, value) ->
-            sql.update("REPLACE INTO " + mark.table() + " (name, value) VALUES (?, ?)", mark.name(), value));
-        trimmer.beforeCommit(clock.millis());
-        hold.obey(connection, clock);
-        connection.commit();
-        unsaved = new Unsaved();
-        changed.clear();
-        journaledBytes = 0;
-        mustSave = false;
-    }
-
-    private void leaveJournal() throws IOException
-    {
-        final JournalFile left = journal;
-        journal = null;
-        if (left != null)
-        {
-            journals.leave(left, journalPath);
-        }
+        commit();
+        segments.sync();
     }
 
     /** Session messages and prices are not kept: a resend fills their gap. */
@@ -450,18 +386,28 @@ final class SessionStore implements MessageStore, AutoCloseable
         if (!MessageUtils.isAdminMessage(type) && !MsgType.MARKET_DATA_SNAPSHOT_FULL_REFRESH.equals(type) &&
             !MsgType.MARKET_DATA_INCREMENTAL_REFRESH.equals(type))
         {
-            unsaved.addMessage(seqNum, message);
-            trimmer.onMessage();
+            write(MESSAGE, seqNum, message);
         }
         return true;
     }
 
     @Override
-    public void get(final int first, final int last, final Collection<String> messages)
+    public void get(final int first, final int last, final Collection<String> messages) throws IOException
     {
-        unsaved.moveTo(sql);
-        messages.addAll(sql.list(row -> row.getString(1),
-            "SELECT text FROM messages WHERE seq_num BETWEEN ? AND ? ORDER BY seq_num", first, last));
+        commit();
+        segments.read(first, last, from ->
+        {
+            while (from.isReadable())
+            {
+                final boolean isMessage = from.readByte() == MESSAGE;
+                final long seqNum = from.readLong();
+                final ByteBuf text = from.readSlice(from.readInt());
+                if (isMessage && seqNum >= first && seqNum <= last)
+                {
+                    messages.add(text.toString(ISO_8859_1));
+                }
+            }
+        });
     }
 
     @Override
@@ -516,31 +462,25 @@ final class SessionStore implements MessageStore, AutoCloseable
     @Override
     public void reset()
     {
-        unsaved.moveTo(sql);
-        sql.update("DELETE FROM messages");
-        trimmer.onReset();
-        mustSave = true;
         set(Mark.SENT_SEQ_NUM, 0);
         set(Mark.RECEIVED_SEQ_NUM, 0);
+        set(Mark.RESENT_SEQ_NUM, 0);
+        set(Mark.RESET_REQUEST_ID, get(Mark.REQUEST_ID));
         set(Mark.RESET_MS, clock.millis());
+        dropMessages();
+        resets++;
     }
 
     @Override
     public void refresh()
     {
-        sql.list(row -> Map.entry(Mark.valueOf(row.getString(1)), row.getLong(2)),
-            "SELECT name, value FROM marks UNION ALL SELECT name, value FROM later_marks")
-            .forEach(mark -> marks.putIfAbsent(mark.getKey(), mark.getValue()));
+        // Nobody else writes while it is open.
     }
 
     /** Drops what is not committed, as a kill does. */
     @Override
-    public void close() throws IOException, SQLException
+    public void close()
     {
-        try (connection)
-        {
-            leaveJournal();
-            recover(journaledBytes > 0);
-        }
+        CloseHelper.closeAll(segments, lock);
     }
 }

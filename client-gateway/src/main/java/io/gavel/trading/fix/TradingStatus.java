@@ -47,7 +47,7 @@ final class TradingStatus
         }
         try
         {
-            final Map<Integer, TradingPhase> phases = OrderFlow.await(ask());
+            final Map<Integer, TradingPhase> phases = LinkLoop.await(ask());
             phases.forEach((groupId, phase) -> tell(id, Route.backTo(request), groupId, phase, false));
             if (type != SubscriptionRequestType.SNAPSHOT)
             {

@@ -188,11 +188,10 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
         return unsent.length() > UNSENT_BYTES_MAX;
     }
 
-    /** Waits for a reader that is behind, and fails where it does not read. Returns whether it sent anything. */
-    boolean flush() throws IOException
+    /** Waits for a reader that is behind, and fails where it does not read. */
+    void flush() throws IOException
     {
-        final boolean hasUnsent = !unsent.isEmpty();
-        if (hasUnsent)
+        if (!unsent.isEmpty())
         {
             write(ByteBuffer.wrap(unsent.toString().getBytes(ISO_8859_1)));
             unsent.setLength(0);
@@ -201,7 +200,6 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
                 awaitWritten();
             }
         }
-        return hasUnsent;
     }
 
     private void awaitWritten() throws IOException

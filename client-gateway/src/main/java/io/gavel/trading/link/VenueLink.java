@@ -3,6 +3,7 @@ package io.gavel.trading.link;
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.CorporateActionNotice;
 import io.gavel.client.ExecutionReport;
+import io.gavel.client.FixSessionDesk;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.Identity;
@@ -198,6 +199,11 @@ public final class VenueLink
     public <T extends Report> CompletableFuture<T> delivered(final T answer)
     {
         return embedded == null ? CompletableFuture.completedFuture(answer) : embedded.onAnswer(answer);
+    }
+
+    public FixSessionDesk fixSessions()
+    {
+        return client.fixSessions();
     }
 
     /** The first shard's corporate actions behind an id. */

@@ -122,6 +122,12 @@ public final class Subscriptions implements AutoCloseable
         return link.newestSeq();
     }
 
+    /** Completes once subscriptions that are up to date have the events up to one, and after 100 ms at the latest. */
+    public CompletableFuture<Void> reached(final long eventSeq)
+    {
+        return updates.reached(eventSeq);
+    }
+
     /** The venue's id and its restores, as of the last {@link #eventSeq()} at least. */
     public Epochs epochs()
     {

@@ -4,6 +4,7 @@ import io.gavel.client.CommandRejectedException;
 import io.gavel.client.GavelClient;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.trading.keys.Keys;
+import io.gavel.trading.link.VenueLink;
 
 /**
  * What traders and outside systems may want of a venue, whatever protocol they speak. A dialect gives each of its
@@ -39,6 +40,12 @@ public final class TradingService
     public Trading trading()
     {
         return trading;
+    }
+
+    /** For a dialect that keeps its commands in order, and finds the first answer to a duplicate itself. */
+    public VenueLink link()
+    {
+        return trading.link;
     }
 
     public Funding funding()

@@ -93,7 +93,7 @@ final class Broker extends ApplicationAdapter implements AutoCloseable
         for (final String field : fields.split("\\|"))
         {
             final String[] parts = field.split("=", 2);
-            (parts[0].matches("8|34|35|49|52|56|97|122|128") ? message.getHeader() : message)
+            (parts[0].matches("8|34|35|49|50|52|56|97|122|128") ? message.getHeader() : message)
                 .setString(Integer.parseInt(parts[0]), parts[1]);
         }
         return message;

@@ -41,7 +41,6 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,7 +54,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
@@ -77,7 +75,6 @@ class BrokerSessionTest
     static Path directory;
     private static TradedVenue venue;
     private static FixAcceptor acceptor;
-    private static SessionRegistry registry;
 
     private final Trader trader = venue.trader();
     private final String key = "553=" + trader.keyId() + "|554=" + trader.secret();
@@ -87,7 +84,6 @@ class BrokerSessionTest
     static void launch() throws IOException
     {
         venue = new TradedVenue();
-        registry = new SessionRegistry(directory);
         acceptor = FixAcceptor.launch(settings(), venue.gateway().service(), null);
     }
 
@@ -102,7 +98,7 @@ class BrokerSessionTest
     {
         session.compId = "BROKER" + trader.participantId();
         session.participantId = trader.participantId();
-        registry.put(session);
+        put(session);
     }
 
     @AfterEach
@@ -199,8 +195,8 @@ class BrokerSessionTest
             broker.expect("150=0|11=old");
             broker.drop();
             store().close();
-            try (SessionStore later = new SessionStore(
-                directory, session, Clock.offset(Clock.systemUTC(), Duration.ofDays(31)), Retention.DEFAULT))
+            try (SessionStore later = new SessionStore(SessionStore.directory(directory, session),
+                Clock.offset(Clock.systemUTC(), Duration.ofDays(31)), Retention.DEFAULT))
             {
                 later.incrNextSenderMsgSeqNum();
                 later.commit();
@@ -261,7 +257,7 @@ class BrokerSessionTest
     void shouldCopyOrdersOfAnyOriginAndTakeNone() throws Exception
     {
         session.isDropCopy = true;
-        registry.put(session);
+        put(session);
         final long execId = place("a").eventSeq();
         place("b");
         try (Broker broker = new Broker(FixVersion.FIX42, session.compId))
@@ -303,7 +299,7 @@ class BrokerSessionTest
         try (Socket socket = connect())
         {
             exchange(socket, key);
-            for (int seqNum = 3, bytes = 0; bytes <= Link.WAITING_BYTES_MAX; seqNum++)
+            for (int seqNum = 3, bytes = 0; bytes <= Inbox.WAITING_BYTES_MAX; seqNum++)
             {
                 final String order = wire("35=D|11=a|44=1|34=" + seqNum + "|58=" + "x".repeat(16_000));
                 socket.getOutputStream().write(order.getBytes(ISO_8859_1));
@@ -323,7 +319,7 @@ class BrokerSessionTest
     void shouldCancelOnDisconnect() throws Exception
     {
         session.cancelOnDisconnectSeconds = 1;
-        registry.put(session);
+        put(session);
         final OrderId id = OrderId.of(place("a").orderId());
         assertTrue(answer(connect(), key).contains("|35=A|"));
         await().atMost(Duration.ofSeconds(30)).until(() -> CancelReason.DEAD_MAN ==
@@ -337,7 +333,7 @@ class BrokerSessionTest
         final NewKey reader = venue.add(NewKey.hmac(
             TradedVenue.MASTER_KEY.sealingKey(), trader.participantId(), KeyRights.READ, null, List.of()));
         session.versions = Set.of(FixVersion.FIX44);
-        registry.put(session.password("right"));
+        put(session.password("right"));
         for (final String wrong : List.of("554=wrong", key + "x", key + "|49=../x", key + "|56=X", key + "|8=FIX.4.2",
             "553=" + stranger.keyId() + "|554=" + stranger.secret(),
             "553=" + reader.key().keyId() + "|554=" + reader.secret()))
@@ -345,13 +341,13 @@ class BrokerSessionTest
             assertEquals("", answer(connect(), wrong), wrong);
         }
         session.addresses = List.of("192.0.2.0/24");
-        registry.put(session);
+        put(session);
         assertEquals("", answer(connect(), key));
         assertFalse(Files.exists(directory.resolve("stores").resolve(session.compId)));
 
         session.addresses = List.of("127.0.0.1");
         session.heartbeatSeconds = 30;
-        registry.put(session);
+        put(session);
         assertTrue(answer(connect(), key + "|108=5").contains("expected HeartBtInt=30"));
         assertTrue(answer(connect(), key + "|20001=999999999").contains("LastExecID: expected at most"));
         assertTrue(answer(connect(), "554=right").contains("|35=A|"));
@@ -399,7 +395,7 @@ class BrokerSessionTest
     @Test
     void shouldEndAndRefuseThePasswordLogonsOfWhoIsDisabled() throws Exception
     {
-        registry.put(session.password("the session's own"));
+        put(session.password("the session's own"));
         try (Socket socket = connect())
         {
             assertTrue(exchange(socket, "554=the session's own").contains("|35=A|"));
@@ -422,7 +418,9 @@ class BrokerSessionTest
         {
             session.compId = role.name() + isDropCopy;
             session.isDropCopy = isDropCopy;
-            registry.put(session.password("the session's own"));
+            done(venue.operator().setRole(session.participantId, Role.TRADER, -1));
+            put(session.password("the session's own"));
+            done(venue.operator().setRole(session.participantId, role, -1));
             assertEquals("", answer(connect(), "553=" + own.key().keyId() + "|554=" + own.secret()));
             assertEquals("", answer(connect(), "554=the session's own"));
         }
@@ -449,16 +447,14 @@ class BrokerSessionTest
         {
             exchange(socket, key);
             session.resetTime = "22:00";
-            registry.put(session);
+            put(session);
             assertTrue(read(socket).contains("an operator has changed the session"));
         }
         assertTrue(answer(connect(), key + "|141=N").contains("MsgSeqNum too low"));
-        try (SessionStore store = store())
-        {
-            store.set(SessionStore.Mark.RESET_MS, System.currentTimeMillis() - TimeUnit.DAYS.toMillis(1));
-            store.commit();
-        }
-        try (Socket socket = connect())
+        final FixAcceptor.Settings tomorrow = settings();
+        tomorrow.clock = Clock.offset(Clock.systemUTC(), Duration.ofDays(1));
+        try (FixAcceptor later = FixAcceptor.launch(tomorrow, venue.gateway().service(), null);
+            Socket socket = new Socket("127.0.0.1", later.port()))
         {
             assertTrue(exchange(socket, key + "|141=N").contains("|35=A|34=1|"));
             venue.gateway().service().keys().revoke(trader.participantId(), trader.keyId()).join();
@@ -472,7 +468,7 @@ class BrokerSessionTest
         try (Socket socket = connect())
         {
             exchange(socket, key);
-            registry.remove(session.compId);
+            done(venue.operator().removeFixSession(session.compId));
             assertTrue(read(socket).contains("an operator has removed the session"));
         }
     }
@@ -494,14 +490,19 @@ class BrokerSessionTest
         {
             assertTrue(answer(connect(anonymous, secure), key).contains("|35=A|"));
             session.certificateSha256 = "0".repeat(64);
-            registry.put(session);
+            put(session);
             assertEquals("", answer(connect(settings.tls, secure), key));
             session.certificateSha256 = SessionDefinition.fingerprint(made.getCertificate("gateway"));
-            registry.put(session);
+            put(session);
             assertEquals("", answer(connect(anonymous, secure), key));
             assertEquals("", answer(new Socket("127.0.0.1", secure.port()), key));
             assertTrue(answer(connect(settings.tls, secure), key).contains("|35=A|"));
         }
+    }
+
+    private static void put(final SessionDefinition defined)
+    {
+        done(venue.operator().defineFixSession(defined.compId, defined.participantId, defined.toBytes()));
     }
 
     private static Path pem(final String kind, final byte[] bytes) throws IOException
@@ -525,7 +526,7 @@ class BrokerSessionTest
     /** Waits until the gateway has let go of it. */
     private SessionStore store()
     {
-        return await().atMost(Duration.ofSeconds(30)).ignoreExceptionsInstanceOf(SQLException.class)
+        return await().atMost(Duration.ofSeconds(30)).ignoreExceptionsInstanceOf(IOException.class)
             .until(() -> new SessionStore(directory, session), Objects::nonNull);
     }
 

@@ -1,15 +1,19 @@
 package io.gavel.trading.fix;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.database.Sql;
 import io.gavel.gateway.FrozenStores;
 import io.gavel.released.FrozenArchive;
 import io.gavel.trading.ClientGateway;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -68,8 +72,27 @@ class FrozenSessionsTest
             assertTrue(sent.get(0).replace('\1', '|').contains("|11=by-fix|14=0|17=104|37=8589934610|"), sent.get(0));
             // Another gateway starts, but can't have the session.
             FixAcceptor.inspect(fix);
-            assertEquals("the session is logged on already, here or at another gateway",
-                assertThrows(SQLException.class, () -> new SessionStore(fix, bob)).getMessage());
+            assertEquals(StoreLock.IN_USE,
+                assertThrows(IOException.class, () -> new SessionStore(fix, bob)).getMessage());
+        }
+    }
+
+    @Test
+    void shouldLeaveAStoreAloneThatAGatewayOfTheReleaseUses() throws IOException, SQLException
+    {
+        unpack("113992e2");
+        final Path file = fix.resolve("stores/BOB/orders-3.db");
+        try (Connection gateway = DriverManager.getConnection("jdbc:sqlite:" + file))
+        {
+            Sql.execute(gateway, "PRAGMA locking_mode = EXCLUSIVE", "BEGIN EXCLUSIVE", "COMMIT");
+            assertEquals(StoreLock.IN_USE,
+                assertThrows(IOException.class, () -> new SessionStore(fix, bob)).getMessage());
+        }
+        new SessionStore(fix, bob).close();
+        assertFalse(Files.exists(file));
+        try (SessionStore store = new SessionStore(fix, bob))
+        {
+            assertEquals(4, store.getNextSenderMsgSeqNum());
         }
     }
 

@@ -42,6 +42,6 @@ class FrozenRecoveryTest
                 HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes)), sumAndName[1]);
         }
         assertEquals(2, RestrictionTable.read(folder.resolve("data/console/audit.db")).size());
-        assertTrue(Files.exists(folder.resolve("data/fix/stores/ALICE/orders-3.db")));
+        assertTrue(Files.isDirectory(folder.resolve("data/fix/stores/ALICE/orders-3")));
     }
 }

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivateKey;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -214,7 +213,7 @@ public final class FolderRecovery
         }
         if (store.kind() == FolderStore.Kind.FIX)
         {
-            OlderStores.prepare(draft, Instant.now());
+            OlderStores.prepare(draft);
         }
         if (!copies.isEmpty())
         {
