@@ -81,7 +81,6 @@ class GavelTest
         "fix order AAPL hold 1",
         "fix send nonsense",
         "fix session list",
-        "fix session list --fix-dir /no/such/directory",
         "key",
         "key new --members 127.0.0.1:9000",
         "key new --rights all",

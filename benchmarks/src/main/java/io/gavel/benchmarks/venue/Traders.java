@@ -9,7 +9,6 @@ import io.gavel.ops.venue.Shares;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.Role;
 import io.gavel.trading.fix.SessionDefinition;
-import io.gavel.trading.fix.SessionRegistry;
 import io.gavel.trading.keys.NewKey;
 import quickfix.FixVersions;
 
@@ -70,12 +69,12 @@ final class Traders implements AutoCloseable
         return key;
     }
 
-    FixInitiator.Logon addFixSession(final Trader trader) throws IOException
+    FixInitiator.Logon addFixSession(final Trader trader) throws IOException, InterruptedException
     {
         final SessionDefinition session = new SessionDefinition().password(trader.password);
         session.compId = trader.name;
         session.participantId = trader.participantId;
-        new SessionRegistry(venue.fixDirectory()).put(session);
+        done(desk.defineFixSession(session.compId, session.participantId, session.toBytes()));
         return new FixInitiator.Logon(
             venue.fixPort(trader.participantId), FixVersions.BEGINSTRING_FIX44, trader.name, trader.password);
     }

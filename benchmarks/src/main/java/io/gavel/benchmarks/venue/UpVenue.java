@@ -140,11 +140,6 @@ final class UpVenue implements AutoCloseable
         return URI.create("fix://" + address.asString()).getPort();
     }
 
-    Path fixDirectory()
-    {
-        return file.fixDirectory();
-    }
-
     /** The addresses of the metrics of the processes that write the events into a database, by their names. */
     Map<String, URI> databases()
     {

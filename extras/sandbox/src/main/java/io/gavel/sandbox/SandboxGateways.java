@@ -5,6 +5,7 @@ import io.gavel.client.CommandRejectedException;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.Participant;
 import io.gavel.client.Report;
+import io.gavel.client.StoredFixSession;
 import io.gavel.events.EventSource;
 import io.gavel.format.UncheckedIo;
 import io.gavel.gateway.Gateway;
@@ -17,7 +18,6 @@ import io.gavel.trading.ClientGateway;
 import io.gavel.trading.EmbeddedVenue;
 import io.gavel.trading.fix.FixAcceptor;
 import io.gavel.trading.fix.SessionDefinition;
-import io.gavel.trading.fix.SessionRegistry;
 import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.http.TradingJson;
@@ -67,7 +67,6 @@ public final class SandboxGateways implements AutoCloseable
     private final Sandbox sandbox;
     private final Settings settings;
     private final ProcessDirectory directory;
-    private final Path fixDirectory;
     private final Path notifierFile;
     // Of late answers. One that outlived the gateways would keep them in memory.
     private final Set<CompletableFuture<Void>> timers = ConcurrentHashMap.newKeySet();
@@ -89,8 +88,6 @@ public final class SandboxGateways implements AutoCloseable
         public int port;
         /** 0 for any that is free. */
         public int fixPort;
-        /** Has FIX sessions that are defined already; null for none. */
-        public Path fixDirectory;
         /** Routes that are served beside the gateways' own. */
         public Function<Requests, List<Dialect>> dialects = requests -> List.of();
         /** Serves {@code /v1/reports}; null for no reports. */
@@ -104,7 +101,6 @@ public final class SandboxGateways implements AutoCloseable
         this.sandbox = sandbox;
         this.settings = settings;
         directory = ProcessDirectory.create(Path.of(System.getProperty("java.io.tmpdir")), "gavel-sandbox-");
-        fixDirectory = settings.fixDirectory == null ? directory.path().resolve("fix") : settings.fixDirectory;
         notifierFile = directory.path().resolve("notifier.properties");
         try
         {
@@ -193,7 +189,6 @@ public final class SandboxGateways implements AutoCloseable
         gateway.fix = new FixAcceptor.Settings();
         gateway.fix.isForTests = true;
         gateway.fix.port = settings.fixPort;
-        gateway.fix.directory = fixDirectory;
         gateway.notifier = NotifierSettings.read(notifierFile);
         final ClientGateway launched = ClientGateway.launch(gateway);
         gateway.notifier.publicUrl(launched.url());
@@ -285,17 +280,21 @@ public final class SandboxGateways implements AutoCloseable
     /** His name in upper case, or his number where that is no CompID or is taken. */
     private String fixCompId(final String trader, final int id)
     {
-        final SessionRegistry registry = new SessionRegistry(fixDirectory);
-        return registry.all().stream().filter(each -> each.participantId == id && !each.isDropCopy)
-            .map(each -> each.compId).findFirst().orElseGet(() ->
+        final List<StoredFixSession> all = sandbox.operatorClient().fixSessions().all().join();
+        for (final StoredFixSession each : all)
+        {
+            if (each.participantId() == id && !each.isRemoved() && !SessionDefinition.of(each.definition()).isDropCopy)
             {
-                final String name = trader.toUpperCase(Locale.ROOT);
-                final SessionDefinition session = new SessionDefinition();
-                session.compId = name.matches("\\w.*") && registry.find(name).isEmpty() ? name : "TRADER." + id;
-                session.participantId = id;
-                registry.put(session);
-                return session.compId;
-            });
+                return each.compId();
+            }
+        }
+        final String name = trader.toUpperCase(Locale.ROOT);
+        final boolean isTaken = all.stream().anyMatch(each -> each.compId().equals(name) && !each.isRemoved());
+        final SessionDefinition session = new SessionDefinition();
+        session.compId = name.matches("\\w.*") && !isTaken ? name : "TRADER." + id;
+        session.participantId = id;
+        accepted(sandbox.operator().defineFixSession(session.compId, id, session.toBytes()));
+        return session.compId;
     }
 
     /** Cuts every WebSocket and FIX connection without a goodbye. */

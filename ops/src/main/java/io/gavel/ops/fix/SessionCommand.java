@@ -1,81 +1,52 @@
 package io.gavel.ops.fix;
 
+import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
-import io.gavel.client.GavelException;
+import io.gavel.client.Participant;
+import io.gavel.ops.action.Change;
+import io.gavel.ops.action.FixSessionChanges;
+import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
-import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Participants;
+import io.gavel.ops.cli.Reason;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.ops.remote.DemoAccess;
-import io.gavel.ops.remote.VenueFile;
+import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.tls.CertifiedKey;
 import io.gavel.trading.fix.FixVersion;
 import io.gavel.trading.fix.SessionDefinition;
-import io.gavel.trading.fix.SessionRegistry;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
-/** The sessions that a client gateway accepts. They are files, whose changes a running gateway sees. */
+/** The FIX sessions that the venue keeps. Running gateways follow each change. */
 @Command(
     name = "session",
-    description = "Add, list and remove the sessions that a client gateway accepts.",
+    description = "Add, list and remove the sessions that the client gateways accept.",
     subcommands = { SessionCommand.Add.class, SessionCommand.ListAll.class, SessionCommand.Remove.class })
 final class SessionCommand extends CommandGroup
 {
-    private static ObjectNode document(final SessionDefinition session)
-    {
-        final ObjectNode document = Output.JSON.valueToTree(session);
-        document.remove("passwordHash");
-        return document.put("hasPassword", session.passwordHash != null);
-    }
-
-    /** A command on one gateway's sessions. */
-    abstract static class OnRegistry extends VenueCommand
-    {
-        @Option(names = "--fix-dir", paramLabel = "DIR",
-            description = "The gateway's --fix-dir, or the folder fix of its --data (default: the venue's).")
-        private Path directory;
-
-        Path directory() throws IOException
-        {
-            final Path known =
-                directory != null ? directory : venue.knownVenue(output).map(VenueFile::fixDirectory).orElse(null);
-            return known != null ? known :
-                Path.of(DemoAccess.ofRunningDemo().orElseThrow(() -> output.wrongArgument(
-                    "no demo runs: name the gateway's directory by --fix-dir")).fixDirectory());
-        }
-
-        SessionRegistry registry() throws IOException
-        {
-            final Path chosen = directory();
-            output.refuseIf(!Files.isDirectory(chosen), chosen + " is no directory: correct --fix-dir");
-            return new SessionRegistry(chosen);
-        }
-    }
-
     @Command(name = "add", description = "Add a FIX session. Its password is shown only this once.")
-    static final class Add extends OnRegistry
+    static final class Add extends VenueCommand
     {
         @Parameters(index = "0", paramLabel = "COMPID", description = "The broker's SenderCompID.")
         private String compId;
@@ -125,38 +96,61 @@ final class SessionCommand extends CommandGroup
             description = "Change the session of this CompID, and its password. Settings that you leave out stay.")
         private boolean isReplacing;
 
+        @Mixin
+        private Reason.Optional reason;
+
         @Override
         public Integer call() throws IOException, InterruptedException
         {
             output.refuseIf(isKeyOnly && passwordFile != null,
                 "give only one of --api-key-only and --new-password-file");
-            // The directory is made with the session, so a refusal leaves none behind.
-            final boolean isNew = Files.notExists(directory());
-            final SessionRegistry registry = isNew ? new SessionRegistry(directory()) : registry();
-            if (registry.find(compId).isPresent() && !isReplacing)
-            {
-                throw new CommandFailure("there is a session " + compId + ": give --replace to change it");
-            }
             final SessionDefinition session = definition();
-            registry.find(compId).ifPresent(old -> keepUnnamed(old, session));
             final String made = isKeyOnly || passwordFile != null ? null : Secrets.random();
             if (!isKeyOnly)
             {
                 session.password(made != null ? made :
                     new String(Secrets.newPassword(passwordFile, compId, output)));
             }
-            registry.put(session);
-            if (isNew)
+            try (GavelClient client = venue.connectOperator(output))
             {
-                output.progress("made the directory " + directory() + ": give it to the gateway as --fix-dir");
+                final Optional<SessionDefinition> old = FixSessionChanges.find(client, compId);
+                if (old.isPresent() && !isReplacing)
+                {
+                    throw new CommandFailure("there is a session " + compId + ": give --replace to change it");
+                }
+                old.ifPresent(each -> keepUnnamed(each, session));
+                final Change change = FixSessionChanges.define(trader(client), session, old.isEmpty());
+                reason.announce(output, venue, change.plan());
+                change.make(client, reason.of(client.operator()), answer -> show(answer, session, made));
             }
-            output.print(document(session).put("password", made),
-                "SenderCompID  " + compId + "\nTargetCompID  " + session.venueCompId +
-                (made == null ? "" : "\npassword      " + made + "\nKeep the password now: it is not shown again."));
             return 0;
         }
 
-        private SessionDefinition definition() throws IOException, InterruptedException
+        private Participant trader(final GavelClient client) throws InterruptedException
+        {
+            final int id = Participants.idOf(client, owner, output, "--for");
+            return VenueOptions.await(client.directory().participant(id)).filter(each -> each.role() == Role.TRADER)
+                .orElseThrow(
+                () -> output.wrongArgument("--for " + owner + ": expected a participant of the role TRADER"));
+        }
+
+        // A session that waits for a second person would be of no use without its password.
+        private long show(
+            final CompletableFuture<AdminReport> answer, final SessionDefinition session, final String password)
+            throws InterruptedException
+        {
+            final AdminReport report = VenueOptions.await(answer);
+            final boolean isSo = !report.isRejected() || report.rejectReason() == RejectReason.ALREADY_SO;
+            if (isSo || report.proposalId() != 0)
+            {
+                output.print(FixSessionChanges.document(session).put("password", password),
+                    "SenderCompID  " + compId + "\nTargetCompID  " + session.venueCompId + (password == null ? "" :
+                    "\npassword      " + password + "\nKeep the password now: it is not shown again."));
+            }
+            return isSo ? 0 : AdminReports.resultOf(answer);
+        }
+
+        private SessionDefinition definition() throws IOException
         {
             final SessionDefinition session = new SessionDefinition();
             session.compId = compId;
@@ -168,15 +162,6 @@ final class SessionCommand extends CommandGroup
             session.cancelOnDisconnectSeconds = cancelOnDisconnectSeconds;
             session.addresses = addresses;
             session.certificateSha256 = certificate == null ? null : fingerprint();
-            try (GavelClient client = venue.connectOperator(output))
-            {
-                session.participantId = Participants.idOf(client, owner, output, "--for");
-                if (VenueOptions.await(client.directory().participant(session.participantId))
-                    .filter(each -> each.role() == Role.TRADER).isEmpty())
-                {
-                    throw output.wrongArgument("--for " + owner + ": expected a participant of the role TRADER");
-                }
-            }
             return session;
         }
 
@@ -216,51 +201,34 @@ final class SessionCommand extends CommandGroup
     }
 
     @Command(name = "list", description = "List the sessions and their settings.")
-    static final class ListAll extends OnRegistry
+    static final class ListAll extends VenueCommand
     {
         @Override
         public Integer call() throws IOException, InterruptedException
         {
-            final List<SessionDefinition> sessions = registry().all();
-            final Map<Integer, String> names = sessions.isEmpty() ? Map.of() : names(sessions);
+            try (GavelClient client = venue.connectOperator(output))
+            {
+                print(FixSessionChanges.all(client), Participants.allNames(client));
+            }
+            return 0;
+        }
+
+        private void print(final List<SessionDefinition> sessions, final Map<Integer, String> names)
+        {
             final ObjectNode document = Output.object();
             final ArrayNode rows = document.putArray("sessions");
             final Table table = new Table("SENDER", "TARGET", "PARTICIPANT", "KIND", "VERSIONS", "LOGON",
                 ">HEARTBEAT", "RESET", ">CANCEL AFTER", "ADDRESSES");
             for (final SessionDefinition session : sessions)
             {
-                rows.add(document(session).put("participant", names.get(session.participantId)));
-                final String logon = (session.passwordHash == null ? "key" : "password or key") +
-                    (session.certificateSha256 == null ? "" : ", with certificate");
+                rows.add(FixSessionChanges.document(session).put("participant", names.get(session.participantId)));
                 table.row(session.compId, session.venueCompId, Participants.shown(names, session.participantId),
-                    session.isDropCopy ? "drop copy" : "orders",
-                    session.versions.stream().sorted().map(FixVersion::name).collect(Collectors.joining(",")), logon,
+                    FixSessionChanges.kind(session), FixSessionChanges.versions(session),
+                    FixSessionChanges.logon(session),
                     seconds(session.heartbeatSeconds), session.resetTime, seconds(session.cancelOnDisconnectSeconds),
                     session.addresses.isEmpty() ? null : String.join(",", session.addresses));
             }
             output.print(document, table.toString());
-            return 0;
-        }
-
-        // The sessions are files, which can be listed without a venue.
-        private Map<Integer, String> names(final List<SessionDefinition> sessions)
-            throws IOException, InterruptedException
-        {
-            if (venue.knownVenue(output).isEmpty())
-            {
-                return Map.of();
-            }
-            try (GavelClient client = venue.connectOperator(output))
-            {
-                final Map<Integer, String> all = Participants.names(client);
-                return sessions.stream().map(each -> each.participantId).distinct().filter(all::containsKey)
-                    .collect(Collectors.toMap(id -> id, all::get));
-            }
-            catch (final GavelException | ParameterException e)
-            {
-                output.progress("participants are shown by their ids: " + Errors.describe(e));
-                return Map.of();
-            }
         }
 
         private static String seconds(final int seconds)
@@ -270,19 +238,27 @@ final class SessionCommand extends CommandGroup
     }
 
     @Command(name = "remove", description = "Remove a session. The gateway logs it out.")
-    static final class Remove extends OnRegistry
+    static final class Remove extends VenueCommand
     {
         @Parameters(index = "0", paramLabel = "COMPID", description = "The broker's SenderCompID.")
         private String compId;
 
+        @Mixin
+        private Reason.Optional reason;
+
         @Override
-        public Integer call() throws IOException
+        public Integer call() throws IOException, InterruptedException
         {
-            if (!registry().remove(compId))
+            try (GavelClient client = venue.connectOperator(output))
             {
-                throw new CommandFailure("there is no session " + compId + ": see ./gavel fix session list");
+                if (!FixSessionChanges.exists(client, compId))
+                {
+                    throw new CommandFailure("there is no session " + compId + ": see ./gavel fix session list");
+                }
+                final Change change = FixSessionChanges.remove(compId);
+                reason.announce(output, venue, change.plan());
+                change.run(client, reason.of(client.operator()), output);
             }
-            output.print(Output.object().put("compId", compId).put("removed", true), "removed " + compId);
             return 0;
         }
     }

@@ -37,7 +37,7 @@ public final class Examples
         kafka-export --bootstrap kafka1:9093,kafka2:9093 --client-properties kafka.properties --replicas 3
         client-gateway serve --participant web --master-key-file master.key --data data --port 8091
         fix session add BOB --for bob
-        fix session add BOB-COPY --for bob --drop-copy --address 10.1.0.0/16 --fix-dir data/fix
+        fix session add BOB-COPY --for bob --drop-copy --address 10.1.0.0/16
         fix session list
         fix session remove BOB
         fix logon --for 60s

@@ -153,7 +153,7 @@ class AssetsTest
     private static Plan apply(final Sandbox to, final String yaml) throws Exception
     {
         final Plan plan = Plan.withPassword(MarketFile.of(YamlFile.parse("market.yaml", yaml), Path.of("market.yaml")),
-            to.operatorClient(), Sandbox.PASSWORD, null);
+            to.operatorClient(), Sandbox.PASSWORD);
         plan.run(to.operator());
         return plan;
     }

@@ -195,14 +195,14 @@ class FundingAndFeesTest
     static String export(final Sandbox venue) throws InterruptedException
     {
         final StringBuilder yaml = new StringBuilder();
-        new Export(venue.operatorClient(), null, true).printYaml(yaml::append);
+        new Export(venue.operatorClient(), true).printYaml(yaml::append);
         return yaml.toString();
     }
 
     static Plan apply(final Sandbox to, final String yaml) throws Exception
     {
         final Plan plan = Plan.withPassword(MarketFile.of(YamlFile.parse("market.yaml", yaml), Path.of("market.yaml")),
-            to.operatorClient(), Sandbox.PASSWORD, null);
+            to.operatorClient(), Sandbox.PASSWORD);
         plan.run(to.operator());
         return plan;
     }

@@ -69,7 +69,7 @@ class WorthLimitToolsTest
             venue.addShard();
             final MarketFile lower =
                 MarketFile.of(YamlFile.parse("market.yaml", MARKET.replace("1000000", "9")), Path.of("market.yaml"));
-            final String notes = Plan.withPassword(lower, venue.operator, Sandbox.PASSWORD, null).notes().toString();
+            final String notes = Plan.withPassword(lower, venue.operator, Sandbox.PASSWORD).notes().toString();
             assertTrue(notes.contains("blocked") && notes.contains("MAX_DAY_WORTH of participant bob"), notes);
         }
     }

@@ -21,7 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class DemoAccessTest
 {
-    private static final DemoAccess SECOND = new DemoAccess("http://127.0.0.1", "second", "", "", "", "");
+    private static final DemoAccess SECOND = new DemoAccess("http://127.0.0.1", "second", "", "", "");
 
     @TempDir
     private Path directory;
@@ -32,7 +32,7 @@ class DemoAccessTest
         final Path file = directory.resolve(DemoAccess.FILE_NAME);
         try (ServerSocket venue = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
         {
-            new DemoAccess("http://127.0.0.1:" + venue.getLocalPort(), "first", "", "", "", "").write(file);
+            new DemoAccess("http://127.0.0.1:" + venue.getLocalPort(), "first", "", "", "").write(file);
             runSecond(file);
             assertTrue(Files.readString(file).contains("first"));
         }

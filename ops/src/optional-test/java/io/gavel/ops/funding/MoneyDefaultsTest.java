@@ -130,10 +130,10 @@ class MoneyDefaultsTest extends FundingFixture
         assertEquals(ZoneId.of("Asia/Tokyo"), hours.zone());
         assertEquals(Set.of(LocalDate.of(2030, 1, 1)), hours.holidays());
 
-        final String session = "fix session add DESK --for alice --fix-dir " + folder.resolve("fix");
+        final String session = "fix session add DESK --for alice";
         done(session + " --drop-copy --address 10.1.0.0/16");
         says(session + " --replace --heartbeat 7 --json", "10.1.0.0/16");
-        says("fix session list --fix-dir " + folder.resolve("fix"), "drop copy");
+        says("fix session list", "drop copy");
     }
 
     @Test

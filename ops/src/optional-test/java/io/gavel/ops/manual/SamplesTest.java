@@ -58,9 +58,7 @@ class SamplesTest
     {
         start(Instant.now());
         sandbox.clock().run(1);
-        final SandboxGateways.Settings settings = new SandboxGateways.Settings();
-        settings.fixDirectory = venue.resolve("data/fix");
-        try (SandboxGateways gateways = SandboxGateways.start(sandbox, settings);
+        try (SandboxGateways gateways = SandboxGateways.start(sandbox);
             Reporter reporter = Reporter.launch(new Reporter.Context().directory(venue.resolve("data/reporter"))
                 .source(sandbox.events()).commitInterval(Duration.ofMillis(10)).freeBytesMin(0)))
         {
@@ -88,9 +86,7 @@ class SamplesTest
     void shouldTakeMoneyInAndPayItOut() throws Exception
     {
         start(Instant.now());
-        final SandboxGateways.Settings settings = new SandboxGateways.Settings();
-        settings.fixDirectory = venue.resolve("data/fix");
-        try (SandboxGateways gateways = SandboxGateways.start(sandbox, settings))
+        try (SandboxGateways gateways = SandboxGateways.start(sandbox))
         {
             applyMarket(URI.create(gateways.url()));
             reader.open("operating/funding.md");
@@ -201,7 +197,7 @@ class SamplesTest
         Files.createDirectories(venue.resolve("data/fix"));
         new VenueFile("127.0.0.1:" + FreePorts.blocks(1), gateway, gateway,
             Map.of(VenueFile.OPERATOR, PASSWORD, "alice", PASSWORD, "bob", PASSWORD), "alice",
-            Path.of("data", "fix"), "data/reporter").write(venue.resolve(VenueFile.NAME));
+            "data/reporter").write(venue.resolve(VenueFile.NAME));
         VenuePointer.write(VenuePointer.ofProject(), venue.resolve(VenueFile.NAME));
         final Run applied = Run.connected(this::connect, "apply", venue.resolve("market.yaml").toString());
         assertEquals(0, applied.status(), applied.err());

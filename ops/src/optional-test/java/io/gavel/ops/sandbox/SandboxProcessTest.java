@@ -98,7 +98,7 @@ class SandboxProcessTest
     {
         try (ServerSocket demo = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
         {
-            new DemoAccess("http://127.0.0.1:" + demo.getLocalPort(), "key", "secret", "", "", "")
+            new DemoAccess("http://127.0.0.1:" + demo.getLocalPort(), "key", "secret", "", "")
                 .write(home.resolve(".gavel/demo.json"));
             final String before = read(".gavel/demo.json");
 

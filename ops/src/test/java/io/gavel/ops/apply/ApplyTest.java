@@ -127,10 +127,10 @@ class ApplyTest
     {
         final String exported = export(venue);
         assertEquals("nothing to do\n", ok(apply(exported)));
-        assertEquals("nothing to do\n", ok(apply(ok(gavel(venue, "export", "--json", "--fix-dir", fix(venue))))));
+        assertEquals("nothing to do\n", ok(apply(ok(gavel(venue, "export", "--json")))));
         try (JvmVenue other = new JvmVenue(1))
         {
-            ok(gavel(other, "apply", write("exported.yaml", exported), "--fix-dir", fix(other)));
+            ok(gavel(other, "apply", write("exported.yaml", exported)));
             assertEquals(exported, export(other));
         }
     }
@@ -194,7 +194,6 @@ class ApplyTest
         // Not at the shared venue, where each later command would read all these instruments.
         try (JvmVenue large = new JvmVenue(1))
         {
-            Files.createDirectories(Path.of(fix(large)));
             ok(gavel(large, "asset", "add", "USD", "--decimals", "4"));
             assertTrue(ok(gavel(large, "apply", file)).endsWith("\n3600 changes made\n"));
             assertEquals(
@@ -264,19 +263,13 @@ class ApplyTest
     private static Run apply(final String yaml, final String... options) throws IOException
     {
         final List<String> arguments = new ArrayList<>(List.of("apply", write("market.yaml", yaml)));
-        arguments.addAll(List.of("--fix-dir", fix(venue)));
         arguments.addAll(List.of(options));
         return gavel(venue, arguments.toArray(String[]::new));
     }
 
     private static String export(final JvmVenue of)
     {
-        return ok(gavel(of, "export", "--fix-dir", fix(of)));
-    }
-
-    private static String fix(final JvmVenue of)
-    {
-        return of.cluster().dir().resolve("fix").toString();
+        return ok(gavel(of, "export"));
     }
 
     private static String write(final String name, final String text) throws IOException

@@ -76,6 +76,28 @@ class LostCommandTest
     }
 
     @Test
+    void shouldRemoveTheFixSessionsWhoseChangeWasLost() throws Exception
+    {
+        try (RestoredVenue venue = new RestoredVenue(1, dir))
+        {
+            for (final String compId : List.of("KEPT", "STOLEN", "GONE"))
+            {
+                venue.ok("fix session add " + compId + " --for alice");
+            }
+            final Path backup = venue.copy("backup");
+            venue.ok("fix session add STOLEN --for alice --replace");
+            venue.ok("fix session remove GONE");
+            venue.ok("fix session add NEW --for alice");
+            venue.restore(backup, "");
+
+            assertEquals(List.of("repeated", "repeated", "not needed"),
+                column(venue, "lost --repeat --why restore --from " + dir.resolve("lost0"), "result"));
+            assertEquals(List.of("KEPT"),
+                venue.ok("fix session list").lines().skip(1).map(line -> line.split(" ")[0]).toList());
+        }
+    }
+
+    @Test
     @Tag("released")
     void shouldKeepEveryReleasedField() throws Exception
     {

@@ -310,7 +310,7 @@ class MonitoringTest
         final String operator = "--venue \"" + venue.venueFile() + "\"";
         final Path marketFile = Files.writeString(dir.resolve("market.yaml"), "assets: [{symbol: SEK, decimals: 2}]");
         final Map<String, String> given = new TreeMap<>(Map.of(
-            "fixDirectory", Files.createDirectory(dir.resolve("fix")).toString(), "passwordFile", password,
+            "passwordFile", password,
             "reports", dir.resolve("reporter").toString(), "marketFile", marketFile.toString(),
             "operator", operator, "operatorPassword", TestCluster.OPERATOR_PASSWORD,
             "tom", operator + " --participant Tom --password-file " + password,

@@ -325,7 +325,7 @@ class VenueWatchTest
     {
         final int port = FreePorts.blocks(1);
         final Path file = folder.resolve(VenueFile.NAME);
-        new VenueFile("127.0.0.1:" + port, null, URI.create("http://127.0.0.1:" + (port + 8)), Map.of(), null, null,
+        new VenueFile("127.0.0.1:" + port, null, URI.create("http://127.0.0.1:" + (port + 8)), Map.of(), null,
             null, List.of(URI.create("http://127.0.0.1:" + (port + 9)))).write(file);
 
         assertEquals(List.of("client gateway UNREACHABLE", "client gateway of group 1 UNREACHABLE"),

@@ -7,8 +7,10 @@ import io.gavel.client.QueryRejectedException;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.recorded.MessageSchema;
+import io.gavel.schema.DefineFixSessionDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.RejectReason;
+import io.gavel.trading.fix.SessionDefinition;
 import io.gavel.venue.Asset;
 import org.agrona.concurrent.UnsafeBuffer;
 import tools.jackson.databind.JsonNode;
@@ -65,9 +67,32 @@ public final class ProposalText
     {
         final int templateId = new MessageHeaderDecoder().wrap(new UnsafeBuffer(proposal.command()), 0).templateId();
         final ObjectNode command = fields(proposal);
+        if (templateId == DefineFixSessionDecoder.TEMPLATE_ID)
+        {
+            command.put("definition", fixSettings(proposal));
+        }
         final String fields = described(command, command);
 
         return printable(words(COMMANDS.name(templateId)) + (fields.isEmpty() ? "" : ": " + fields));
+    }
+
+    private static String fixSettings(final Proposal proposal)
+    {
+        final DefineFixSessionDecoder command = new DefineFixSessionDecoder()
+            .wrapAndApplyHeader(new UnsafeBuffer(proposal.command()), 0, new MessageHeaderDecoder());
+        final byte[] definition = new byte[command.definitionLength()];
+        command.getDefinition(definition, 0, definition.length);
+        try
+        {
+            final SessionDefinition session = SessionDefinition.of(definition);
+            final boolean isAsNamed =
+                session.compId.equals(command.compId()) && session.participantId == command.participantId();
+            return isAsNamed ? FixSessionChanges.settings(session) : "OF ANOTHER SESSION OR TRADER: do not confirm it";
+        }
+        catch (final IllegalArgumentException e)
+        {
+            return "UNREADABLE, so do not confirm it: " + e.getMessage();
+        }
     }
 
     private static ObjectNode fields(final Proposal proposal)

@@ -54,9 +54,6 @@ public final class ApplyCommand extends VenueCommand
     private Path secrets;
 
     @Mixin
-    private FixDirectory fixDirectory;
-
-    @Mixin
     private Reason.Optional reason;
 
     @Override
@@ -70,8 +67,7 @@ public final class ApplyCommand extends VenueCommand
             {
                 throw new CommandFailure(venue.operatorName(output) + " is " + role + ": only an OPERATOR may apply");
             }
-            final Plan plan = Plan.of(market, client, secrets == null ? file.resolveSibling("secrets") : secrets,
-                fixDirectory.of(venue.venue(output)));
+            final Plan plan = Plan.of(market, client, secrets == null ? file.resolveSibling("secrets") : secrets);
             if (plan.mistakes().size() > 1)
             {
                 plan.mistakes().stream().limit(isDryRun ? Long.MAX_VALUE : SHOWN_MAX).forEach(output::progress);

@@ -7,7 +7,6 @@ import tools.jackson.core.JsonGenerator;
 
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -28,13 +27,13 @@ final class Export
     private final boolean hasCustomers;
 
     /**
-     * Asks the venue. Without a directory of FIX sessions, there are none. Without customers, it still has those whom
-     * another entry names. With them, the client must stay open until the export is printed.
+     * Asks the venue. Without customers, it still has those whom another entry names. With them, the client must stay
+     * open until the export is printed.
      */
-    Export(final GavelClient client, final Path fixDirectory, final boolean withCustomers) throws InterruptedException
+    Export(final GavelClient client, final boolean withCustomers) throws InterruptedException
     {
         hasCustomers = withCustomers;
-        final List<Part> parts = new ArrayList<>(Part.allOf(client, fixDirectory));
+        final List<Part> parts = new ArrayList<>(Part.allOf(client));
         // These come last, when the other parts have named whom they need.
         parts.sort(Comparator.comparing(part -> part instanceof People || part instanceof Accounts));
         for (final Part part : parts)

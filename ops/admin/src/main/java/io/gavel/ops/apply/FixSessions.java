@@ -1,15 +1,17 @@
 package io.gavel.ops.apply;
 
+import io.gavel.client.GavelClient;
+import io.gavel.ops.action.FixSessionChanges;
 import io.gavel.ops.apply.Step.Id;
 import io.gavel.ops.apply.Step.Stage;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.yaml.Entry;
 import io.gavel.schema.Role;
 import io.gavel.trading.fix.FixVersion;
 import io.gavel.trading.fix.SessionDefinition;
-import io.gavel.trading.fix.SessionRegistry;
+import io.gavel.venue.Feature;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -19,29 +21,37 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The FIX sessions of one client gateway. They are files of that gateway, and no state of the venue. */
+/** The FIX sessions. Only an operator can read them. */
 final class FixSessions implements Part
 {
     private static final String NONE = "none";
     private static final int SECONDS_MAX = 3_600;
 
-    // Null where the gateway's directory is not known.
-    private final SessionRegistry registry;
+    private final GavelClient client;
     private final People people;
     private final Map<String, SessionDefinition> sessions = new TreeMap<>();
 
-    FixSessions(final Path directory, final People people)
+    FixSessions(final GavelClient client, final People people)
     {
-        registry = directory == null ? null : new SessionRegistry(directory);
+        this.client = client;
         this.people = people;
     }
 
-    private void read()
+    /** Whether a client can read them. */
+    static boolean areSeenBy(final GavelClient client) throws InterruptedException
     {
-        if (registry != null)
+        return Feature.FIX_SESSIONS.isIn(client.behaviourVersion()) &&
+            VenueOptions.await(client.self()).role() == Role.OPERATOR;
+    }
+
+    private boolean read() throws InterruptedException
+    {
+        final boolean areSeen = areSeenBy(client);
+        if (areSeen)
         {
-            registry.all().forEach(session -> sessions.put(session.compId, session));
+            FixSessionChanges.all(client).forEach(session -> sessions.put(session.compId, session));
         }
+        return areSeen;
     }
 
     @Override
@@ -49,30 +59,33 @@ final class FixSessions implements Part
     {
         if (!plan.file().entries(Section.FIX_SESSIONS).isEmpty())
         {
-            read();
-            plan.checkEach(Section.FIX_SESSIONS, entry -> plan(plan, entry, entry.text("compId")));
+            final boolean areSeen = read();
+            plan.checkEach(Section.FIX_SESSIONS, entry ->
+            {
+                plan.require(Feature.FIX_SESSIONS, entry, "a FIX session");
+                if (areSeen)
+                {
+                    plan(plan, entry, entry.text("compId"));
+                }
+            });
+            if (!areSeen)
+            {
+                plan.warn("the FIX sessions were not compared, as only an operator sees them");
+            }
             plan.noteOthers(Section.FIX_SESSIONS, "FIX session", sessions.keySet());
         }
     }
 
     private void plan(final Plan plan, final Entry entry, final String compId)
     {
-        if (registry == null)
-        {
-            throw entry.mistake(null,
-                "FIX sessions are files of a client gateway: apply them on its machine, or give --fix-dir");
-        }
         plan.once(entry, "FIX session " + compId);
         final SessionDefinition now = sessions.get(compId);
         if (entry.flag("removed", false))
         {
             if (now != null)
             {
-                plan.add(Stage.FIX_SESSIONS, entry, "remove FIX session " + compId + ", which logs it out", operator ->
-                {
-                    registry.remove(compId);
-                    return null;
-                });
+                plan.add(Stage.FIX_SESSIONS, entry, "remove FIX session " + compId + ", which logs it out",
+                    operator -> operator.removeFixSession(compId));
             }
             return;
         }
@@ -98,13 +111,14 @@ final class FixSessions implements Part
         {
             session.password(plan.passwords().of(file));
         }
+        // A definition that is too long is a mistake of the file.
+        session.toBytes();
         final String sentence = (now == null ? "add" : "log out and change") + " FIX session " + compId + " of " +
             name + (getsPassword ? ", with " + plan.passwords().origin(file) : "");
         plan.add(Stage.FIX_SESSIONS, entry, sentence, operator ->
         {
             session.participantId = (int)owner.get();
-            registry.put(session);
-            return null;
+            return operator.defineFixSession(compId, session.participantId, session.toBytes());
         });
     }
 
@@ -143,7 +157,7 @@ final class FixSessions implements Part
     }
 
     @Override
-    public void export(final Export export)
+    public void export(final Export export) throws InterruptedException
     {
         read();
         for (final SessionDefinition session : sessions.values())

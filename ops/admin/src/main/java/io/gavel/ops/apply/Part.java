@@ -4,7 +4,6 @@ import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.ShardCalls;
 import io.gavel.ops.cli.VenueOptions;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +18,7 @@ interface Part
     void export(Export export) throws InterruptedException;
 
     /** Each part may name things of those before it. */
-    static List<Part> allOf(final GavelClient client, final Path fixDirectory) throws InterruptedException
+    static List<Part> allOf(final GavelClient client) throws InterruptedException
     {
         if (client.isSharded())
         {
@@ -33,7 +32,7 @@ interface Part
         final Fees fees = new Fees(client, people, accounts);
         return List.of(assets, new Days(client), instruments, people, accounts, fees, new Tiers(client, assets, fees),
             new Funding(client, assets, people, fees),
-            new RiskLimits(client, assets, instruments, people, accounts), new FixSessions(fixDirectory, people));
+            new RiskLimits(client, assets, instruments, people, accounts), new FixSessions(client, people));
     }
 
     /** The venue's answer about each thing, with many questions under way at a time. */

@@ -3,7 +3,6 @@ package io.gavel.ops.apply;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.GavelOperator;
-import io.gavel.format.Directories;
 import io.gavel.ops.apply.Step.Stage;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
@@ -14,7 +13,6 @@ import io.gavel.venue.Feature;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -46,7 +44,6 @@ public final class Plan
     private final List<String> notes = new ArrayList<>();
     private final Map<String, Entry> seen = new HashMap<>();
     private final WaitingChanges proposed = new WaitingChanges();
-    private final Path fixDirectory;
     private int behaviour;
     private int done;
 
@@ -56,31 +53,28 @@ public final class Plan
         void of(Entry entry) throws InterruptedException;
     }
 
-    private Plan(final MarketFile file, final Passwords passwords, final Path fixDirectory)
+    private Plan(final MarketFile file, final Passwords passwords)
     {
         this.file = file;
-        this.fixDirectory = fixDirectory;
         this.passwords = passwords;
     }
 
     /**
      * Compares a file with a venue.
      *
-     * @param secrets      the directory of new passwords.
-     * @param fixDirectory of the client gateway; null where it is not known.
+     * @param secrets the directory of new passwords.
      */
-    public static Plan of(final MarketFile file, final GavelClient client, final Path secrets, final Path fixDirectory)
+    public static Plan of(final MarketFile file, final GavelClient client, final Path secrets)
         throws InterruptedException
     {
-        return new Plan(file, new Passwords(secrets), fixDirectory).compareWith(client);
+        return new Plan(file, new Passwords(secrets)).compareWith(client);
     }
 
     /** The same for a sandbox. Every new participant and FIX session gets one password, which no file keeps. */
-    public static Plan withPassword(
-        final MarketFile file, final GavelClient client, final String password, final Path fixDirectory)
+    public static Plan withPassword(final MarketFile file, final GavelClient client, final String password)
         throws InterruptedException
     {
-        final Plan plan = new Plan(file, new Passwords(password), fixDirectory);
+        final Plan plan = new Plan(file, new Passwords(password));
         plan.isSandbox = true;
         return plan.compareWith(client);
     }
@@ -88,7 +82,7 @@ public final class Plan
     private Plan compareWith(final GavelClient client) throws InterruptedException
     {
         behaviour = client.behaviourVersion();
-        for (final Part part : Part.allOf(client, fixDirectory))
+        for (final Part part : Part.allOf(client))
         {
             part.plan(this);
         }
@@ -249,10 +243,6 @@ public final class Plan
     public void run(final GavelOperator operator) throws IOException, InterruptedException
     {
         refuseMistakes();
-        if (steps.containsKey(Stage.FIX_SESSIONS) && !Files.isWritable(Directories.create(fixDirectory)))
-        {
-            throw new CommandFailure("no permission to write to " + fixDirectory + "; nothing was changed");
-        }
         passwords.write();
         for (final Map.Entry<Stage, List<Step>> stage : steps.entrySet())
         {

@@ -50,7 +50,7 @@ final class Step
         }
     }
 
-    /** Sends the command. A change of a file gives null. */
+    /** Sends the command. */
     interface Action
     {
         CompletableFuture<AdminReport> begin(GavelOperator operator) throws IOException, InterruptedException;
@@ -105,10 +105,6 @@ final class Step
      */
     boolean finish(final WaitingChanges proposed) throws InterruptedException
     {
-        if (answer == null)
-        {
-            return true;
-        }
         if (proposed.add(VenueOptions.await(answer)))
         {
             return false;

@@ -200,7 +200,7 @@ public final class VenueOptions
         final Map<String, String> all = new HashMap<>(known.passwords());
         all.put(name, new String(passwords.knows(output, name) ? password(output, name) : Secrets.ask(name)));
         return new VenueFile(known.members(), known.gateway(), known.clientGateway(), all,
-            participant == null ? known.defaultParticipant() : participant, known.fixDirectory(), known.reports(),
+            participant == null ? known.defaultParticipant() : participant, known.reports(),
             known.otherGroups(), known.shardReports(), known.shards());
     }
 

@@ -141,7 +141,7 @@ final class VenueSearch
         }
         return check(gateway == null ? read :
             new VenueFile(read.members(), gateway, read.clientGateway(), read.passwords(), read.defaultParticipant(),
-            read.fixDirectory(), read.reports(), read.otherGroups(), read.shardReports(), read.shards(),
+            read.reports(), read.otherGroups(), read.shardReports(), read.shards(),
             read.certificates()), name, output);
     }
 

@@ -15,8 +15,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** What a script needs to trade on the demo, as {@code .gavel/demo.json} has it while the demo runs. */
-public record DemoAccess(
-    String url, String apiKey, String secret, String fixAddress, String fixCompId, String fixDirectory)
+public record DemoAccess(String url, String apiKey, String secret, String fixAddress, String fixCompId)
 {
     public static final String FILE_NAME = "demo.json";
 

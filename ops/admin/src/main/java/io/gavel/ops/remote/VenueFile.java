@@ -34,7 +34,6 @@ import java.util.stream.Stream;
  * @param clientGateway      address of the client gateway, or null where there is none.
  * @param passwords          by participant; the operator's is named {@link #OPERATOR}.
  * @param defaultParticipant who trades where a command names nobody, or null.
- * @param fixDirectory       of the client gateway's FIX sessions, or null. A relative one starts beside the file.
  * @param reports            the reporter's directory or JDBC URL, or null. A relative directory starts beside the file.
  * @param otherGroups        addresses of the client gateways of further groups, one of each.
  * @param shardReports       the same as {@code reports} for each shard from 1 on, by its id.
@@ -43,8 +42,8 @@ import java.util.stream.Stream;
  */
 public record VenueFile(
     String members, URI gateway, URI clientGateway, Map<String, String> passwords, String defaultParticipant,
-    Path fixDirectory, String reports, List<URI> otherGroups, Map<Integer, String> shardReports,
-    Map<Integer, Shard> shards, Path certificates)
+    String reports, List<URI> otherGroups, Map<Integer, String> shardReports, Map<Integer, Shard> shards,
+    Path certificates)
 {
     /** The members of a further shard, and its market data gateway or null. */
     public record Shard(String members, URI gateway)
@@ -67,7 +66,6 @@ public record VenueFile(
     private static final String GATEWAY = "gavel.gateway.url";
     public static final String CLIENT_GATEWAY = "gavel.client.gateway.url";
     public static final String OTHER_GROUPS = "gavel.client.gateway.other.urls";
-    private static final String FIX_DIRECTORY = "gavel.fix.dir";
     private static final String REPORTS = "gavel.reports";
     private static final String OPERATOR_PASSWORD = "gavel.operator.password";
     private static final String PARTICIPANT = "gavel.participant";
@@ -92,33 +90,32 @@ public record VenueFile(
     @SuppressWarnings("checkstyle:ParameterNumber")
     public VenueFile(
         final String members, final URI gateway, final URI clientGateway, final Map<String, String> passwords,
-        final String defaultParticipant, final Path fixDirectory, final String reports, final List<URI> otherGroups,
+        final String defaultParticipant, final String reports, final List<URI> otherGroups,
         final Map<Integer, String> shardReports, final Map<Integer, Shard> shards)
     {
-        this(members, gateway, clientGateway, passwords, defaultParticipant, fixDirectory, reports, otherGroups,
+        this(members, gateway, clientGateway, passwords, defaultParticipant, reports, otherGroups,
             shardReports, shards, null);
     }
 
     /** Without the reporters of further shards. */
     public VenueFile(
         final String members, final URI gateway, final URI clientGateway, final Map<String, String> passwords,
-        final String defaultParticipant, final Path fixDirectory, final String reports, final List<URI> otherGroups)
+        final String defaultParticipant, final String reports, final List<URI> otherGroups)
     {
-        this(members, gateway, clientGateway, passwords, defaultParticipant, fixDirectory, reports, otherGroups,
-            Map.of(), Map.of());
+        this(members, gateway, clientGateway, passwords, defaultParticipant, reports, otherGroups, Map.of(), Map.of());
     }
 
     /** The same with the reporters of the shards from 1 on. */
     public VenueFile withShardReports(final Map<Integer, String> places)
     {
-        return new VenueFile(members, gateway, clientGateway, passwords, defaultParticipant, fixDirectory, reports,
+        return new VenueFile(members, gateway, clientGateway, passwords, defaultParticipant, reports,
             otherGroups, places, shards, certificates);
     }
 
     /** The same with the shards from 1 on, as {@code gavel.members.ID} and {@code gavel.gateway.url.ID}. */
     public VenueFile withShards(final Map<Integer, Shard> further)
     {
-        return new VenueFile(members, gateway, clientGateway, passwords, defaultParticipant, fixDirectory, reports,
+        return new VenueFile(members, gateway, clientGateway, passwords, defaultParticipant, reports,
             otherGroups, shardReports, further, certificates);
     }
 
@@ -158,20 +155,12 @@ public record VenueFile(
     /** With one group of client gateways, or none. */
     public VenueFile(
         final String members, final URI gateway, final URI clientGateway, final Map<String, String> passwords,
-        final String defaultParticipant, final Path fixDirectory, final String reports)
+        final String defaultParticipant, final String reports)
     {
-        this(members, gateway, clientGateway, passwords, defaultParticipant, fixDirectory, reports, List.of());
+        this(members, gateway, clientGateway, passwords, defaultParticipant, reports, List.of());
     }
 
     /** Without a reporter. */
-    public VenueFile(
-        final String members, final URI gateway, final URI clientGateway, final Map<String, String> passwords,
-        final String defaultParticipant, final Path fixDirectory)
-    {
-        this(members, gateway, clientGateway, passwords, defaultParticipant, fixDirectory, null);
-    }
-
-    /** Without a directory of FIX sessions. */
     public VenueFile(
         final String members, final URI gateway, final URI clientGateway, final Map<String, String> passwords,
         final String defaultParticipant)
@@ -215,9 +204,7 @@ public record VenueFile(
             key -> Integer.valueOf(key.substring(REPORTS.length() + 1)),
             key -> place(file, stripped(properties, key))));
         return new VenueFile(members, uri(properties, GATEWAY), uri(properties, CLIENT_GATEWAY), passwords,
-            stripped(properties, PARTICIPANT), !properties.containsKey(FIX_DIRECTORY) ? null :
-            file.toAbsolutePath().resolveSibling(stripped(properties, FIX_DIRECTORY)),
-            place(file, stripped(properties, REPORTS)),
+            stripped(properties, PARTICIPANT), place(file, stripped(properties, REPORTS)),
             Stream.of(properties.getProperty(OTHER_GROUPS, "").split("[,\\s]+")).filter(text -> !text.isEmpty())
                 .map(text -> uri(OTHER_GROUPS, text)).toList(), shardReports, shards(properties),
             certificates(file, properties));
@@ -275,7 +262,6 @@ public record VenueFile(
         setIfKnown.accept(CLIENT_GATEWAY, clientGateway);
         setIfKnown.accept(OTHER_GROUPS,
             otherGroups.isEmpty() ? null : otherGroups.stream().map(URI::toString).collect(Collectors.joining(",")));
-        setIfKnown.accept(FIX_DIRECTORY, fixDirectory);
         setIfKnown.accept(REPORTS, reports);
         shardReports.forEach((shardId, place) -> properties.setProperty(REPORTS + "." + shardId, place));
         shards.forEach((shardId, shard) -> properties.setProperty(MEMBERS + "." + shardId, shard.members));

@@ -27,7 +27,7 @@ record Action(String name, String title, Role role, List<Field> fields, @JsonIgn
         "write-off-debt", "dividend", "split", "bust", "correct", "password", "role", "enable",
         "reset-factor", "add-trader", "add-key", "add-custodian", "deposit", "take-withdrawal", "complete-withdrawal",
         "funding-terms", "set-fees", "remove-fees", "fee-account", "confirm-proposal", "two-person-on",
-        "two-person-off");
+        "two-person-off", "add-fix-session", "change-fix-session");
 
     /** Checks the arguments and looks at the venue. It changes nothing. */
     interface Planner

@@ -53,8 +53,8 @@ final class ParticipantsView implements View
     @Override
     public List<Action> actions()
     {
-        return Stream.of(RiskActions.all(), ParticipantActions.all(), DebtActions.all(), signUps.all())
-            .flatMap(List::stream).toList();
+        return Stream.of(RiskActions.all(), ParticipantActions.all(), DebtActions.all(), signUps.all(),
+            FixSessionActions.all()).flatMap(List::stream).toList();
     }
 
     @Override
@@ -64,13 +64,18 @@ final class ParticipantsView implements View
         {
             return participant(call, RiskActions.participant(call));
         }
+        if (call.has(FixSessionsPanel.AFTER))
+        {
+            return FixSessionsPanel.ofAll(call);
+        }
         final String text = call.has("text") ? call.text("text") : null;
         final long after = call.has("after") ? call.number("after", 0, Integer.MAX_VALUE) : DirectoryPage.NO_CURSOR;
         final DirectoryDesk directory = call.client().directory();
         final List<Participant> listed = DirectoryPage.stream(after,
             cursor -> Call.await(text == null ? directory.participants(cursor) : directory.participants(text, cursor)))
             .limit(ROWS + 1).toList();
-        final Page page = new Page(title(), 5).buttons(Cell.button("Add a trader", "add-trader"));
+        final Page page = new Page(title(), 5).buttons(Cell.button("Add a trader", "add-trader"),
+            Cell.link("FIX sessions", "participants", FixSessionsPanel.AFTER, FixSessionsPanel.FIRST));
         final Page.Panel panel = page.panel("Participants")
             .search(Field.text("text", "Name", "its beginning, or an id"))
             .columns("Name", "#Id", "Role", "Status", "Sessions", "")
@@ -149,6 +154,10 @@ final class ParticipantsView implements View
         limits.forEach(limit -> panel.row(limit.type(), limit.scope(), Objects.toString(limit.symbol(), "Each"),
             RiskChanges.shown(limit, client)));
         keys(page, call, participant);
+        if (participant.role() == Role.TRADER)
+        {
+            FixSessionsPanel.addTo(page, call, participant);
+        }
         worthLimits(page, reader, participant);
         TermsChanges.of(client, participant.participantId()).ifPresent(terms -> terms(page, terms));
         return page;

@@ -231,8 +231,7 @@ final class Demo implements AutoCloseable
     {
         final LocalClientGateway gateway = venue.clientGateway();
         return new DemoAccess(gateway.url(), apiKey.key().keyId(), apiKey.secret(),
-            URI.create(gateway.url()).getHost() + ":" + gateway.fixPort(), DemoAccounts.FIX_COMP_ID,
-            gateway.fixDirectory().toString());
+            URI.create(gateway.url()).getHost() + ":" + gateway.fixPort(), DemoAccounts.FIX_COMP_ID);
     }
 
     /** Who gives the orders that a person types, or a program sends: with an account that has money and shares. */

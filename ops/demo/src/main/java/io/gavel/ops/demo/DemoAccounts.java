@@ -147,7 +147,6 @@ final class DemoAccounts
     {
         final Path file = Files.writeString(venue.directory().resolve(fileName), yaml);
         yaml.setLength(0);
-        final Path fixDirectory = venue.hasClientGateway() ? venue.clientGateway().fixDirectory() : null;
-        Plan.of(MarketFile.read(file), operator, secrets, fixDirectory).run(operator.operator().because("demo"));
+        Plan.of(MarketFile.read(file), operator, secrets).run(operator.operator().because("demo"));
     }
 }

@@ -4,15 +4,12 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.venue.FreePorts;
 import io.gavel.sandbox.SandboxGateways;
-import io.gavel.venue.ProcessDirectory;
 import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.SocketAddress;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -29,8 +26,6 @@ final class SandboxServer implements AutoCloseable
 
     private final Scenario scenario;
     private final SandboxGateways.Settings settings = new SandboxGateways.Settings();
-    private final ProcessDirectory directory =
-        ProcessDirectory.create(Path.of(System.getProperty("java.io.tmpdir")), "gavel-sandbox-");
     // One call steers at a time, and none of them holds up a thread of the gateway.
     private final ScheduledThreadPoolExecutor steering =
         new ScheduledThreadPoolExecutor(1, task -> new Thread(task, "steering"));
@@ -53,7 +48,6 @@ final class SandboxServer implements AutoCloseable
     {
         this.scenario = scenario;
         steering.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        settings.fixDirectory = directory.path().resolve("fix");
         settings.hasAlerts = true;
         settings.dialects = requests -> List.of(new SandboxRoutes(this, requests, steering));
         try
@@ -91,7 +85,6 @@ final class SandboxServer implements AutoCloseable
 
     private synchronized void begin() throws IOException, InterruptedException
     {
-        IoUtil.delete(settings.fixDirectory.toFile(), false);
         current = new ServedSandbox(scenario, settings);
     }
 
@@ -153,7 +146,7 @@ final class SandboxServer implements AutoCloseable
         if (!isClosed)
         {
             isClosed = true;
-            CloseHelper.closeAll(current, retired, steering::shutdown, directory);
+            CloseHelper.closeAll(current, retired, steering::shutdown);
         }
     }
 }

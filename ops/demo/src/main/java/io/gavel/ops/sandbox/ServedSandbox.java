@@ -15,7 +15,6 @@ import tools.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.SocketAddress;
-import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -36,18 +35,16 @@ final class ServedSandbox implements AutoCloseable
     ServedSandbox(final Scenario scenario, final SandboxGateways.Settings settings)
         throws IOException, InterruptedException
     {
-        final Path fixDirectory = settings.fixDirectory;
         sandbox = Sandbox.start(scenario.time(), scenario.seed());
         try
         {
-            Plan.withPassword(scenario.market(), sandbox.operatorClient(), Sandbox.PASSWORD, fixDirectory)
+            Plan.withPassword(scenario.market(), sandbox.operatorClient(), Sandbox.PASSWORD)
                 .run(sandbox.operator().because("sandbox"));
             sandbox.operator().participants().join().forEach(each -> checkName(each.name()));
             populate(scenario);
             gateways = SandboxGateways.start(sandbox, settings);
             final Access first = trader(scenario.trader(), null);
-            access = new DemoAccess(first.url(), first.apiKey(), first.secret(), first.fixAddress(),
-                first.fixCompId(), fixDirectory.toString());
+            access = new DemoAccess(first.url(), first.apiKey(), first.secret(), first.fixAddress(), first.fixCompId());
             sandbox.clock().catchUp();
             sandbox.clock().run(scenario.speed());
         }

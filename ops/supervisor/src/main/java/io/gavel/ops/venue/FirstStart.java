@@ -119,8 +119,7 @@ final class FirstStart
             }
             if (Files.exists(market))
             {
-                final Plan plan =
-                    Plan.of(MarketFile.read(market), client, folder.secrets(), venue.file().fixDirectory());
+                final Plan plan = Plan.of(MarketFile.read(market), client, folder.secrets());
                 SyncedFiles.replace(begun, new byte[0]);
                 plan.run(client.operator().because("first start"));
                 progress.accept("applied " + market + ": " + plan.summary());

@@ -128,10 +128,6 @@ final class FolderVenue implements AutoCloseable
         final List<FolderProcess> processes = folder.processes();
         Secrets.directory(folder.logs());
         Secrets.directory(folder.data());
-        if (file.fixDirectory() != null)
-        {
-            Secrets.directory(file.fixDirectory());
-        }
         for (final FolderProcess node : processes)
         {
             if (node.is(FolderProcess.NODE) && !byName.containsKey(node.name()))

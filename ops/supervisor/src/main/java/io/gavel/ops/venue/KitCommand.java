@@ -100,7 +100,7 @@ public final class KitCommand extends GavelCommand
             (Files.exists(from.resolve(VenueFolder.CERTIFICATES)) ? from : machines.get(0).path())
             .resolve(VenueFolder.CERTIFICATES));
         final VenueFile file = new VenueFile(String.join(",", sdk), null, URI.create(rest.get(0) + "/"),
-            hasPassword ? Map.of(name, password(machines)) : Map.of(), name, null, null,
+            hasPassword ? Map.of(name, password(machines)) : Map.of(), name, null,
             rest.stream().skip(1).map(url -> URI.create(url + "/")).toList());
         write(file, trusted, README.formatted(name, cell(sdk), cell(rest), cell(fix),
             hasPassword ? "`venue.properties` has your password." : "First put your password into the file `password`.",

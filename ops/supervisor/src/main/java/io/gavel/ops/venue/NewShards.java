@@ -378,7 +378,7 @@ final class NewShards
         final Ports ports = shard.ports;
         final URI gateway = shard.settings.has(NewVenue.Service.GATEWAY) ? NewVenue.url(local, ports.gateway) : null;
         final boolean hasReporter = shard.settings.has(NewVenue.Service.REPORTER);
-        new VenueFile(shard.members.toString(), gateway, null, Map.of(), null, null,
+        new VenueFile(shard.members.toString(), gateway, null, Map.of(), null,
             hasReporter ? NewVenue.REPORTS : null).write(folder.venueFile());
         final String text =
             NewVenue.writeGateway(folder, shard.members, local, ports.gateway, inner, ports.metrics, shard.settings) +

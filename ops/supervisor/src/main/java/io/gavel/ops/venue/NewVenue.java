@@ -218,7 +218,7 @@ public final class NewVenue
         Secrets.write(first.emergencyPassword(), emergency);
         Secrets.write(first.firstPassword(), secrets.passwords().get(VenueFile.OPERATOR) + "\n");
         final VenueFile ofFirst = VenueFile.read(first.venueFile());
-        new VenueFile(members.toString(), null, ofFirst.clientGateway(), secrets.passwords(), null, null,
+        new VenueFile(members.toString(), null, ofFirst.clientGateway(), secrets.passwords(), null,
             null, ofFirst.otherGroups()).write(directory.resolve(VenueFile.NAME));
         VenueFolder.rewrite(directory.resolve(VenueFile.NAME), Map.of(VenueOptions.TRUST, VenueFolder.CERTIFICATES));
         Files.writeString(directory.resolve(VenueFolder.CERTIFICATES), authority.certificatePem());
@@ -270,7 +270,7 @@ public final class NewVenue
             settings.has(Service.GATEWAY) ? url(local(machine), ports.gateway) : null,
             settings.has(Service.CLIENT_GATEWAY) ? url(machine.host, ports.clientGateway) : null,
             passwords, passwords.containsKey(VenueSecrets.TRADER) ? VenueSecrets.TRADER : null,
-            settings.has(Service.FIX) ? Path.of("data", "fix") : null, settings.has(Service.REPORTER) ? REPORTS : null,
+            settings.has(Service.REPORTER) ? REPORTS : null,
             IntStream.range(1, settings.groups).mapToObj(group -> url(machine.host, ports.http(group))).toList());
     }
 

@@ -30,7 +30,6 @@ import io.gavel.schema.TimeInForce;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.fix.FixAcceptor;
 import io.gavel.trading.fix.SessionDefinition;
-import io.gavel.trading.fix.SessionRegistry;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.keys.NewKey;
 import io.gavel.venue.ArchiveCredentials;
@@ -180,7 +179,7 @@ public final class Rehearsal
             seller.compId = "seller";
             seller.participantId = (int)done(desk.addParticipant(seller.compId, PASSWORD, Role.TRADER));
             addFundedAccount(desk, seller.participantId);
-            new SessionRegistry(settings.fix.directory).put(seller);
+            done(desk.defineFixSession(seller.compId, seller.participantId, seller.toBytes()));
             final int buyer = (int)done(desk.addParticipant("buyer", PASSWORD, Role.TRADER));
             addFundedAccount(desk, buyer);
             final NewKey key = NewKey.hmac(settings.masterKey.sealingKey(), buyer, KeyRights.TRADE, null, List.of());

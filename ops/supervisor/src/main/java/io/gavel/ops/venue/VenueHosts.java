@@ -410,7 +410,7 @@ public final class VenueHosts
         }
         final String trust = TextFile.properties(file).getProperty(VenueOptions.TRUST, "");
         new VenueFile(members.toString(), old.gateway(), first.clientGateway(), old.passwords(),
-            old.defaultParticipant(), old.fixDirectory(), old.reports(), first.otherGroups())
+            old.defaultParticipant(), old.reports(), first.otherGroups())
             .withShardReports(old.shardReports()).withShards(old.shards()).write(file);
         VenueFolder.rewrite(file, Map.of(VenueOptions.TRUST, trust));
     }
