@@ -69,7 +69,7 @@ final class VenueSession implements AutoCloseable
     private Records records;
     private NamedConsumer consumer;
     private ShardConsumers shardConsumers;
-    private Subscriptions subscriptions;
+    private volatile Subscriptions subscriptions;
     // Null until the start has made the parts above.
     private volatile TradingService service;
 
@@ -95,14 +95,17 @@ final class VenueSession implements AutoCloseable
             }
             else
             {
-                openRecords(settings,
+                follow(settings,
                     (shardId, from, listener, wantsSnapshot) -> embedded.events(shardId).apply(from, listener));
                 final Set<Integer> woken = ConcurrentHashMap.newKeySet();
                 client.shards().watch(map -> IntStream.range(0, map.count()).filter(woken::add)
-                    .forEach(shardId -> embedded.events(shardId).wakes(records.sleeper())));
+                    .forEach(shardId ->
+                    {
+                        embedded.events(shardId).wakes(subscriptions.sleeper());
+                        embedded.events(shardId).wakes(records.sleeper());
+                    }));
             }
-            subscriptions = new Subscriptions(link, records, keys);
-            final Lookups lookups = new Lookups(link, records);
+            final Lookups lookups = new Lookups(link, subscriptions);
             service = new TradingService(
                 new Trading(link, listings, lookups, subscriptions), lookups, subscriptions, listings, keys);
             service.funding().archive(settings.payments);
@@ -134,7 +137,7 @@ final class VenueSession implements AutoCloseable
         final Members first = Members.parse(settings.logon.members());
         final ArchiveCredentials credentials = settings.logon.archiveCredentials();
         driver = new FeedDriver(DriverDirectory.create(), "gavel-client-gateway");
-        openRecords(settings, (shardId, from, listener, wantsSnapshot) ->
+        follow(settings, (shardId, from, listener, wantsSnapshot) ->
         {
             final Members members = shardId == 0 ? first : Members.parse(shards().shards().get(shardId).members());
             final boolean replaysAll = settings.replaysAll && from.eventSeq() == 0;
@@ -145,6 +148,7 @@ final class VenueSession implements AutoCloseable
                 wantsSnapshot ? 0 : replaysAll ? Long.MAX_VALUE : settings.replayMaxBytes)).apply(from, listener);
         });
         records.missingShards(link::missingShards);
+        driver.feedsReader(subscriptions.sleeper()).sleepMinMs(1);
         driver.feedsReader(records.sleeper());
         final String name = ConsumerPlace.nameOf(settings.consumer, "client-gateway", settings.directory);
         consumer = NamedConsumer.ofEvents(driver.aeron(), first, credentials, name, records::position);
@@ -174,7 +178,8 @@ final class VenueSession implements AutoCloseable
         Projection.Stream open(int shardId, Checkpoint from, EventListener listener, boolean wantsSnapshot);
     }
 
-    private ShardSources sources(final Opener opener)
+    /** A shard gives its events their places only once the live reader has them. It must not wait for the records. */
+    private ShardSources sources(final Opener opener, final boolean isLive)
     {
         return new ShardSources()
         {
@@ -194,14 +199,17 @@ final class VenueSession implements AutoCloseable
             @Override
             public void onUnmerged(final int shardId)
             {
-                shardDesk.merge(shardId);
+                if (isLive || subscriptions == null || !subscriptions.isFollowing())
+                {
+                    shardDesk.merge(shardId);
+                }
             }
 
             @Override
             public void onRead(final int shardId, final long eventSeq)
             {
                 // An embedded venue's clock may stand still, and would never end a wait for this reader.
-                if (embedded == null)
+                if (isLive && embedded == null)
                 {
                     shardDesk.onRead(shardId, eventSeq);
                 }
@@ -209,14 +217,16 @@ final class VenueSession implements AutoCloseable
         };
     }
 
-    private void openRecords(final ClientGateway.Settings settings, final Opener opener) throws IOException
+    /** Reads the events twice: for the records, and live for answers and streams. */
+    private void follow(final ClientGateway.Settings settings, final Opener opener) throws IOException
     {
-        final EventSource events = new MergedFeed(sources(opener));
+        final EventSource events = new MergedFeed(sources(opener, false));
         final Retention kept = new Retention(settings.recordsDays, settings.recordsBytes);
         final Coverage coverage = new Coverage(settings.serves, settings.forgetsOthers);
         records = settings.recordsUrl == null ?
             Records.launch(settings.directory, kept, coverage, listings::instrument, listings::asset, events) :
             Records.launch(settings.recordsUrl, kept, coverage, listings::instrument, listings::asset, events);
+        subscriptions = new Subscriptions(link, records, new MergedFeed(sources(opener, true)), keys);
     }
 
     private void logOn(final ClientGateway.Settings settings) throws IOException
@@ -294,8 +304,8 @@ final class VenueSession implements AutoCloseable
     /** A clause for an operator, unless it is ready and its records are being written. */
     Optional<String> problem()
     {
-        return records.problem().or(() -> Optional.of("the venue does not answer it, or its records are behind")
-            .filter(_ -> !isReady()));
+        return records.problem().or(subscriptions::problem).or(() ->
+            Optional.of("the venue does not answer it, or its records are behind").filter(_ -> !isReady()));
     }
 
     /** Whether the venue answers within a second, and the records have all its events by then. */
@@ -331,6 +341,8 @@ final class VenueSession implements AutoCloseable
     void register(final Meters meters)
     {
         meters.gauge("gavel_trading_unanswered", "Commands that wait for the venue.", link::unansweredCount);
+        meters.gauge("gavel_trading_live_event_seq", "The last event that answers and private streams have.",
+            subscriptions::liveEventSeq);
         records.register(meters);
     }
 

@@ -9,7 +9,10 @@ import io.gavel.trading.service.Trading;
 import io.gavel.trading.service.TradingService;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -19,6 +22,7 @@ record Caller(Trading trading, Lookups lookups, Listings listings, int participa
     static CompletableFuture<Caller> of(final TradingService service, final Key key)
     {
         final Instant deadline = service.trading().deadline();
+        service.lookups().keepTrails(key.participantId());
         return service.lookups().mainAccountId(key.participantId()).thenApply(accountId -> new Caller(
             service.trading(), service.lookups(), service.listings(), key.participantId(), accountId, deadline));
     }
@@ -34,12 +38,39 @@ record Caller(Trading trading, Lookups lookups, Listings listings, int participa
             OrderGroup.isShown(execution.order());
     }
 
-    <T> CompletableFuture<T> read(final Function<History, T> question)
+    /** An order's group as it stood after an event. It has no orders where the id is unknown, or another account's. */
+    CompletableFuture<OrderGroup> group(final long rootId, final long eventSeq)
     {
-        return readAsOf(Long.MAX_VALUE, question);
+        return groups(Set.of(rootId), eventSeq).thenApply(found -> found.get(rootId));
     }
 
-    <T> CompletableFuture<T> readAsOf(final long eventSeq, final Function<History, T> question)
+    /** The same for several. Only those that are not in memory are read from the records. */
+    CompletableFuture<Map<Long, OrderGroup>> groups(final Set<Long> rootIds, final long eventSeq)
+    {
+        return lookups.trails(participantId, rootIds, eventSeq).thenCompose(trails ->
+        {
+            final Map<Long, OrderGroup> groups = new HashMap<>();
+            trails.forEach((rootId, trail) ->
+            {
+                final OrderGroup group = new OrderGroup();
+                trail.stream().filter(this::sees).forEach(group::apply);
+                groups.put(rootId, group);
+            });
+            return groups.size() == rootIds.size() ? CompletableFuture.completedFuture(groups) :
+                readAsOf(eventSeq, history ->
+                {
+                    rootIds.forEach(rootId -> groups.computeIfAbsent(rootId, history::group));
+                    return groups;
+                });
+        });
+    }
+
+    <T> CompletableFuture<T> read(final Function<History, T> question)
+    {
+        return readAsOf(Lookups.NOW, question);
+    }
+
+    private <T> CompletableFuture<T> readAsOf(final long eventSeq, final Function<History, T> question)
     {
         return lookups.read(participantId(), records -> question.apply(new History(records, this, eventSeq)));
     }

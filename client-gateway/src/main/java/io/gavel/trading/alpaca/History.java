@@ -71,8 +71,12 @@ final class History
 
     AlpacaOrder order(final String id)
     {
-        return AlpacaId.parse(id).map(known -> group(known.number()).order(known))
-            .orElseThrow(() -> notFound("order not found"));
+        return AlpacaId.parse(id).map(known -> group(known.number()).order(known)).orElseThrow(History::orderNotFound);
+    }
+
+    static RuntimeException orderNotFound()
+    {
+        return notFound("order not found");
     }
 
     /** A leg that the client did not name has its own id as the client's. */

@@ -8,7 +8,9 @@ import io.gavel.schema.TimeInForce;
 import io.gavel.trading.alpaca.AlpacaId.Kind;
 import io.gavel.trading.http.Errors;
 import io.gavel.trading.http.RefusedRequest;
+import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.service.Convention;
+import io.gavel.trading.service.Lookups;
 import io.gavel.trading.service.OrderChange;
 import io.gavel.trading.service.OrderId;
 import io.gavel.trading.service.OrderRequest;
@@ -20,7 +22,9 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static io.gavel.http.ApiException.check;
@@ -145,9 +149,10 @@ final class Orders
         final Caller caller, final String id, final Parameters body, final int tries)
     {
         final String clientOrderId = clientOrderId(body);
-        return caller.read(history -> history.group(history.order(id).id.number())).thenCompose(group ->
+        final AlpacaId named = AlpacaId.parse(id).orElseThrow(History::orderNotFound);
+        return caller.group(named.number(), Lookups.NOW).thenCompose(group ->
         {
-            final AlpacaOrder old = group.order(AlpacaId.parse(id).orElseThrow());
+            final AlpacaOrder old = orderOf(group, named);
             final AlpacaOrder next = group.order(old.id.next());
             final boolean isSentAgain = null != next && clientOrderId.equals(next.clientOrderId);
             final OrderChange change = readChange(body, isSentAgain ? old : open(old), clientOrderId);
@@ -161,8 +166,8 @@ final class Orders
             final OrderId asRead = name.isEmpty() ? OrderId.of(old.record.orderId()) : OrderId.ofClient(name);
             return caller.trading()
                 .change(caller.participantId(), asRead, change, caller.deadline(), Convention.STOP_MUST_WAIT)
-                .thenCompose(replaced -> caller.readAsOf(replaced.eventSeq(),
-                    history -> history.json(history.group(old.id.number()).newest(old.id.kind()), true)))
+                .thenCompose(replaced -> caller.group(old.id.number(), replaced.eventSeq()))
+                .thenApply(after -> after.json(after.newest(old.id.kind()), true))
                 .exceptionallyCompose(failure -> tries > 1 && "UNKNOWN_ORDER".equals(Errors.of(failure).code()) ?
                     replace(caller, id, body, tries - 1) : CompletableFuture.failedFuture(failure));
         });
@@ -171,7 +176,7 @@ final class Orders
     static CompletableFuture<Void> cancel(final Caller caller, final Parameters url)
     {
         final String id = url.text("id");
-        // Only the records know which of the venue's orders a leg is.
+        // Only an order's reports tell which of the venue's orders a leg is.
         return AlpacaId.parse(id).filter(known -> AlpacaId.Kind.ORDER == known.kind())
             .map(known ->
             caller.trading().cancelIfStalled(caller.participantId(), () -> CancelOrder.of(known.number()), null))
@@ -181,20 +186,32 @@ final class Orders
 
     private static CompletableFuture<Void> findAndCancel(final Caller caller, final String id)
     {
-        return caller.read(history -> open(history.order(id)).record.orderId())
+        final AlpacaId named = AlpacaId.parse(id).orElseThrow(History::orderNotFound);
+        return caller.group(named.number(), Lookups.NOW)
+            .thenApply(group -> open(orderOf(group, named)).record.orderId())
             .thenCompose(orderId -> caller.trading().cancel(caller.participantId(), OrderId.of(orderId)))
             .thenApply(cancelled -> null);
     }
 
     static CompletableFuture<List<JsonNode>> cancelAll(final Caller caller)
     {
-        return caller.cancelAll()
-            .thenCompose(cancelled -> caller.read(history -> cancelled.stream()
-                .flatMap(record -> history.ordersOf(record)
-                    .filter(order -> order.record.last().eventSeq() == record.last().eventSeq()))
-                .<JsonNode>map(order -> object().put("id", order.id.toString()).put("status", 200)
-                    .set("body", history.json(order, false)))
-                .toList()));
+        return caller.cancelAll().thenCompose(cancelled -> caller
+            .groups(cancelled.stream().map(OrderGroup::rootOf).collect(Collectors.toSet()), Lookups.NOW)
+            .thenApply(groups -> cancelled.stream()
+                .flatMap(record -> endedWith(record, groups.get(OrderGroup.rootOf(record)))).toList()));
+    }
+
+    /** Tells of the orders that the cancel of one of the venue's has ended. */
+    private static Stream<JsonNode> endedWith(final OrderRecord cancelled, final OrderGroup group)
+    {
+        return group.orders().filter(order -> order.record.last().eventSeq() == cancelled.last().eventSeq())
+            .map(order -> object().put("id", order.id.toString()).put("status", 200)
+                .set("body", group.json(order, false)));
+    }
+
+    private static AlpacaOrder orderOf(final OrderGroup group, final AlpacaId id)
+    {
+        return Optional.ofNullable(group.order(id)).orElseThrow(History::orderNotFound);
     }
 
     private static void readType(final Parameters body, final OrderRequest request)

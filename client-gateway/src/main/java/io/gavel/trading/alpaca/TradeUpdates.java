@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 
 import static io.gavel.http.ApiException.check;
 import static io.gavel.trading.alpaca.AlpacaJson.decimal;
@@ -42,7 +41,7 @@ final class TradeUpdates implements AccountListener
     private final TradingService service;
     private final Peer peer;
     private final BiFunction<String, String, Key> admission;
-    /** Open groups by their root's id, to spare reading the records. Only the steps of {@link #sent} touch it. */
+    /** Open groups by their root's id, to spare making them again. Only the steps of {@link #sent} touch it. */
     private final Map<Long, OrderGroup> groups = new HashMap<>();
     private volatile CompletableFuture<Void> sent = CompletableFuture.completedFuture(null);
     private volatile boolean isListening;
@@ -170,10 +169,8 @@ final class TradeUpdates implements AccountListener
                 missing.add(rootId);
             }
         }
-        return missing.isEmpty() ? CompletableFuture.completedFuture(null) : caller
-            .readAsOf(executions.get(0).eventSeq() - 1,
-                history -> missing.stream().collect(Collectors.toMap(rootId -> rootId, history::group)))
-            .thenAccept(groups::putAll);
+        return missing.isEmpty() ? CompletableFuture.completedFuture(null) :
+            caller.groups(missing, executions.get(0).eventSeq() - 1).thenAccept(groups::putAll);
     }
 
     private void translate(final Execution execution, final List<ObjectNode> messages)

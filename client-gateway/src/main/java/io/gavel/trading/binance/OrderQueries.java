@@ -268,14 +268,33 @@ final class OrderQueries
         });
     }
 
-    private CompletableFuture<Optional<OrderRecord>> withLeg(final Key key, final Listing instrument, final String id)
+    /** The open or else the newest list of which a leg has an id. */
+    CompletableFuture<Optional<OrderRecord>> withLeg(final Key key, final Listing instrument, final String id)
     {
         return lookups.givenIds().withLeg(key.participantId(), id)
-            .thenCompose(entries -> entries.isEmpty() ? completedFuture(Optional.<OrderRecord>empty()) :
-                newest(key, instrument, entries.stream().map(GivenIds.Entry::key).toList()))
+            .thenCompose(entries -> newestOfLists(key, instrument, entries.stream().map(GivenIds.Entry::key).toList()))
             // An entry may be of a try that placed nothing.
             .thenCompose(found -> answersFor(found.stream().map(OrderRecord::last))
                 .thenApply(named -> found.filter(order -> named.legIds(order.last()).has(id))));
+    }
+
+    private CompletableFuture<Optional<OrderRecord>> newestOfLists(
+        final Key key, final Listing instrument, final List<GivenIds.Key> lists)
+    {
+        if (lists.isEmpty())
+        {
+            return completedFuture(Optional.empty());
+        }
+        // The newest is nearly always the one that is meant.
+        return trail(key, lists.getFirst().orderId(), Lookups.NOW)
+            .thenCombine(lookups.mainAccountId(key.participantId()), (trail, accountId) ->
+                last(trail).filter(order -> order.isOpen() && isOf(order, accountId, instrument)))
+            .thenCompose(open -> open.isPresent() ? completedFuture(open) : newest(key, instrument, lists));
+    }
+
+    private static Optional<OrderRecord> last(final List<Execution> trail)
+    {
+        return trail.isEmpty() ? Optional.empty() : Optional.of(trail.getLast().order());
     }
 
     private CompletableFuture<Optional<OrderRecord>> newest(
@@ -285,17 +304,43 @@ final class OrderQueries
         final var absence = lookups.absence(null == instrument ? null : instrument.symbol());
         return lookups.mainAccountId(participantId).thenCompose(accountId -> lookups.read(participantId, records ->
             candidates.stream().flatMap(each -> each.orderIn(records).stream())
-            .filter(order -> order.orderId() > 0 && order.last().accountId() == accountId &&
-            (null == instrument || instrument.symbol().equals(order.last().symbol())))
+            .filter(order -> isOf(order, accountId, instrument))
             .max(OPEN_OR_NEWER).or(null == instrument ? Optional::empty : absence)));
+    }
+
+    /** As {@link #find}. An open list that was placed through this gateway is found without the records. */
+    CompletableFuture<Optional<OrderRecord>> findList(final Key key, final Listing instrument, final OrderIds ids)
+    {
+        final int participantId = key.participantId();
+        final CompletableFuture<Optional<Long>> orderId = 0 == ids.orderId() ?
+            lookups.openOrderId(participantId, ids.clOrdId()) : completedFuture(Optional.of(ids.orderId()));
+        return orderId.thenCompose(id -> id.isEmpty() ? completedFuture(List.of()) : trail(key, id.get(), Lookups.NOW))
+            .thenCombine(lookups.mainAccountId(participantId), (trail, accountId) -> last(trail)
+                .filter(order -> isOf(order, accountId, instrument))
+                .filter(order -> null == ids.clOrdId() || ids.clOrdId().equals(order.last().clOrdId())))
+            .thenCompose(found -> found.isPresent() ? completedFuture(found) : find(key, instrument, ids));
+    }
+
+    private static boolean isOf(final OrderRecord order, final long accountId, final Listing instrument)
+    {
+        return order.orderId() > 0 && order.last().accountId() == accountId &&
+            (null == instrument || instrument.symbol().equals(order.last().symbol()));
+    }
+
+    /** An order's executions up to an event; none where they are not in memory. */
+    private CompletableFuture<List<Execution>> trail(final Key key, final long orderId, final long untilSeq)
+    {
+        return lookups.trails(key.participantId(), List.of(orderId), untilSeq).thenApply(trails -> trails
+            .getOrDefault(orderId, List.of()).stream().filter(each -> orderId == each.order().orderId()).toList());
     }
 
     CompletableFuture<ExecutionReport> firstOfList(final Key key, final OrderRecord order)
     {
-        return lookups.readAtOnce(key.participantId(),
-            records -> records.executions(key.participantId(), order.orderId(), 0, 1))
-            .thenApply(first -> first.stream().map(Execution::report)
-            .filter(report -> OrdType.ONE_CANCELS_OTHER == report.ordType()).findFirst()
+        return trail(key, order.orderId(), order.last().eventSeq())
+            .thenCompose(trail -> !trail.isEmpty() ? completedFuture(trail) : lookups.readAtOnce(key.participantId(),
+                records -> records.executions(key.participantId(), order.orderId(), 0, 1)))
+            .thenApply(all -> all.stream().findFirst().map(Execution::report)
+            .filter(report -> OrdType.ONE_CANCELS_OTHER == report.ordType())
             .orElseThrow(() -> Refusal.error(-2011, "Order list does not exist.")));
     }
 

@@ -15,6 +15,7 @@ import io.gavel.venue.Listing;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import static io.gavel.trading.binance.Wire.object;
@@ -26,6 +27,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 final class Orders
 {
     private static final String NEW_ID = "newClientOrderId";
+    private static final int UNKNOWN_ORDER = -2011;
 
     private final Trading trading;
     private final Lookups lookups;
@@ -95,6 +97,7 @@ final class Orders
     {
         final OrderForm form = new OrderForm(key, request, symbols.of(request));
         final OrderRequest order = request.has("aboveType") ? form.aboveAndBelow() : form.pair();
+        lookups.keepTrails(key.participantId());
         final boolean hasOneId = form.legIds.equals(new LegIds(order.clOrdId, order.clOrdId));
         return (hasOneId ? trading.placeAndFollow(key.participantId(), order) : placeWithLegs(key, order, form.legIds))
             .thenCompose(outcome ->
@@ -129,30 +132,34 @@ final class Orders
     /** Whether an earlier try of this list is open with an id. It fails where another open order has the id. */
     private CompletableFuture<Boolean> isOpenWith(final Key key, final OrderRequest list, final String id)
     {
-        return queries.find(key, null, new OrderIds(0, id)).thenApply(found ->
-        {
-            final boolean isOpen = found.isPresent() && found.get().isOpen();
-            if (isOpen && !list.clOrdId.equals(found.get().last().clOrdId()))
+        // Only an id that somebody has used needs the records.
+        return lookups.openOrderId(key.participantId(), id).thenCompose(holder ->
+            holder.isEmpty() ? queries.withLeg(key, null, id) : queries.find(key, null, new OrderIds(0, id)))
+            .thenApply(found ->
             {
-                throw Refusal.error(-2010, "Duplicate order sent.");
-            }
-            return isOpen;
-        });
+                final boolean isOpen = found.isPresent() && found.get().isOpen();
+                if (isOpen && !list.clOrdId.equals(found.get().last().clOrdId()))
+                {
+                    throw Refusal.error(-2010, "Duplicate order sent.");
+                }
+                return isOpen;
+            });
     }
 
     CompletableFuture<?> cancel(final Key key, final Parameters request)
     {
         final String cancelId = cancelId(request, "newClientOrderId");
         final OrderIds ids = OrderIds.of(request, "orderId", "origClientOrderId");
-        return toCancel(key, request, ids).thenCompose(order -> cancel(key, request, order))
-            .thenCompose(order -> queries.asNamed(key, order, ids))
+        final Listing instrument = symbols.of(request);
+        request.requireAllRead();
+        return cancel(key, request, instrument, ids).thenCompose(order -> queries.asNamed(key, order, ids))
             .thenApply(order -> TradingAnswers.cancelled(order, cancelId));
     }
 
     CompletableFuture<?> cancelList(final Key key, final Parameters request)
     {
         final String cancelId = cancelId(request, "newClientOrderId");
-        return toCancel(key, request, OrderIds.of(request, "orderListId", "listClientOrderId"))
+        return listToCancel(key, request, OrderIds.of(request, "orderListId", "listClientOrderId"))
             .thenCompose(order -> queries.firstOfList(key, order).thenCompose(first ->
             cancel(key, request, order)
             .thenCombine(queries.answersFor(order), (last, named) -> named.orderList(first, last, cancelId))));
@@ -179,16 +186,22 @@ final class Orders
         final OrderForm form = new OrderForm(key, request, symbols.of(request));
         final OrderRequest order = form.single();
         trading.check(order);
-        return queries.find(key, form.instrument, new OrderIds(0, order.clOrdId))
-            .thenCompose(holder -> queries.find(key, form.instrument, oldIds)
-            .thenApply(old -> old.orElseThrow(Orders::unknown))
-            .thenCompose(old -> isReplacedBy(old, holder.orElse(null)) ?
-            completedFuture(old) : cancel(key, request, old)))
+        return cancel(key, request, form.instrument, oldIds)
+            .exceptionallyCompose(failure -> isUnknown(failure) ?
+            replacedBefore(key, form.instrument, oldIds, order.clOrdId) : failedFuture(failure))
             .thenCompose(old -> queries.asNamed(key, old, oldIds))
             .thenApply(old -> TradingAnswers.cancelled(old, cancelId)).handle(Step::of)
             .thenCompose(cancel -> !cancel.isSuccess() && stopsOnFailure ?
             completedFuture(Step.both(cancel, Step.NOT_ATTEMPTED)) :
             place(key, order, form.responseType).handle(Step::of).thenApply(placed -> Step.both(cancel, placed)));
+    }
+
+    /** The old order, if an earlier try has cancelled it and placed the new one. */
+    private CompletableFuture<OrderRecord> replacedBefore(
+        final Key key, final Listing instrument, final OrderIds oldIds, final String newId)
+    {
+        return queries.find(key, instrument, oldIds).thenCombine(queries.find(key, instrument, new OrderIds(0, newId)),
+            (old, holder) -> old.filter(each -> isReplacedBy(each, holder.orElse(null))).orElseThrow(Orders::unknown));
     }
 
     /** Whether an earlier try did both halves. The holder is the order that has the new client id, or null. */
@@ -239,14 +252,43 @@ final class Orders
         }
     }
 
-    private CompletableFuture<OrderRecord> toCancel(final Key key, final Parameters request, final OrderIds ids)
+    /** Leaves it to the venue to find the order. Only where that fails may the client's id be a leg's. */
+    private CompletableFuture<OrderRecord> cancel(
+        final Key key, final Parameters request, final Listing instrument, final OrderIds ids)
+    {
+        // The order may still be on its way.
+        final CompletableFuture<?> placed =
+            0 == ids.orderId() ? trading.answered(key.participantId()) : completedFuture(null);
+        return placed.thenCompose(done ->
+            trading.cancelDescribed(key.participantId(), ids.toCancel().symbol(instrument.symbol()), request.deadline))
+            .thenApply(Execution::order)
+            .exceptionallyCompose(failure -> !isUnknown(failure) ? failedFuture(failure) :
+            ofLeg(key, instrument, ids).thenCompose(list -> cancel(key, request, list.orElseThrow(Orders::unknown))));
+    }
+
+    private CompletableFuture<Optional<OrderRecord>> ofLeg(final Key key, final Listing instrument, final OrderIds ids)
+    {
+        if (null == ids.clOrdId())
+        {
+            return completedFuture(Optional.empty());
+        }
+        return 0 == ids.orderId() ?
+            queries.withLeg(key, instrument, ids.clOrdId()) : queries.find(key, instrument, ids);
+    }
+
+    private static boolean isUnknown(final Throwable failure)
+    {
+        return "ORDER_MISMATCH".equals(Errors.of(failure).code()) || UNKNOWN_ORDER == Refusal.of(failure).code();
+    }
+
+    private CompletableFuture<OrderRecord> listToCancel(final Key key, final Parameters request, final OrderIds ids)
     {
         final Listing instrument = symbols.of(request);
         request.requireAllRead();
         // The answer needs the records all the same, so it is "unknown" while they stall.
         return trading
             .cancelIfStalled(key.participantId(), () -> ids.toCancel().symbol(instrument.symbol()), request.deadline)
-            .thenCompose(isCancelled -> queries.find(key, instrument, ids))
+            .thenCompose(isCancelled -> queries.findList(key, instrument, ids))
             .thenApply(order -> order.orElseThrow(Orders::unknown));
     }
 
@@ -264,6 +306,6 @@ final class Orders
 
     private static ApiException unknown()
     {
-        return Refusal.error(-2011, "Unknown order sent.");
+        return Refusal.error(UNKNOWN_ORDER, "Unknown order sent.");
     }
 }

@@ -56,6 +56,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 
 /**
  * A running drop copy. It needs no authority: who reads is asked of the cluster, and what there is to read is in
@@ -88,6 +89,7 @@ public final class DropCopyServer implements Monitored, AutoCloseable
     private FeedDriver driver;
     private AutoCloseable directoryLock;
     private AutoCloseable membersWatch;
+    // Of the live streams. The records have one of their own.
     private WatchedVenue venue;
     private Records records;
     private NamedConsumer consumer;
@@ -127,12 +129,15 @@ public final class DropCopyServer implements Monitored, AutoCloseable
         logonThreads = new ThreadPoolExecutor(0, LOGONS_MAX, 10, TimeUnit.SECONDS, new SynchronousQueue<>(),
             new DefaultThreadFactory("drop-copy-logon", true));
         shards = new PolledShards(members);
-        venue = new WatchedVenue(() -> new EventFeed.Context().aeron(aeron).members(context.members())
-            .credentials(context.credentials()).stopOnFailure().stopWhenPurged().onRestore(RestorePolicy.STOP),
-            this::firstPlace, shards, context.replayedEventsMax(), null == context.logon() ? null : logOn());
+        final Supplier<EventFeed.Context> feeds = () -> new EventFeed.Context().aeron(aeron).members(context.members())
+            .credentials(context.credentials()).stopOnFailure().stopWhenPurged().onRestore(RestorePolicy.STOP);
+        final long replayedMax = context.replayedEventsMax();
+        venue =
+            new WatchedVenue(feeds, this::firstPlace, shards, replayedMax, null == context.logon() ? null : logOn());
+        final WatchedVenue recorded = new WatchedVenue(feeds, this::firstPlace, shards, replayedMax, null);
         records = Records.launchReports(
-            directory, context.retention(), context.coverage(), venue.listings::instrument, venue);
-        records.missingShards(venue::missingShards);
+            directory, context.retention(), context.coverage(), venue.listings::instrument, recorded);
+        records.missingShards(recorded::missingShards);
         driver.feedsReader(records.sleeper());
         final String name = ConsumerPlace.nameOf(context.consumer(), "drop-copy", context.directory());
         consumer = NamedConsumer.ofEvents(aeron, context.members(), context.credentials(), name, records::position);
@@ -142,7 +147,8 @@ public final class DropCopyServer implements Monitored, AutoCloseable
             shardConsumers.follow(map);
             records.stall().ifPresent(stall -> venue.logonChecks.forEach(Runnable::run));
         });
-        updates = new Updates(records, participantId -> {});
+        updates = new Updates(records, venue, participantId -> {});
+        driver.feedsReader(updates.sleeper()).sleepMinMs(1);
         listen();
     }
 

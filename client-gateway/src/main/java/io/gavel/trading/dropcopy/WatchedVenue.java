@@ -37,8 +37,8 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * Gives the records their events, and notes on the way what records don't keep: the listings, the restores, and which
- * logons have ended. The records' thread writes it, and any thread may read.
+ * Gives the records or the live streams their events, and notes on the way what records don't keep: the listings, the
+ * restores, and which logons have ended. The thread that follows writes it, and any thread may read.
  */
 final class WatchedVenue implements EventSource, ShardSources
 {
@@ -127,7 +127,7 @@ final class WatchedVenue implements EventSource, ShardSources
             .toList();
     }
 
-    /** Of the feed that the records follow. */
+    /** Of the feed that is followed. */
     FeedCounters counters()
     {
         return counters;

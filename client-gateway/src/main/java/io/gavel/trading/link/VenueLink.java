@@ -33,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -174,6 +175,12 @@ public final class VenueLink
         return isAtHome ? trader.shard(shards.placement().shardOf(instrument)) : trader;
     }
 
+    /** An instrument that is known without asking the venue; else null. */
+    public Listing knownInstrument(final int id)
+    {
+        return client.knownInstrument(id);
+    }
+
     public boolean isEmbedded()
     {
         return embedded != null;
@@ -279,7 +286,7 @@ public final class VenueLink
     {
         final GavelClient trader = client.onBehalfOf(participantId);
         return unanswered.isEmpty() ? question.apply(trader) :
-            (hasShards() ? answered(participantId) : newestSeq()).thenCompose(done -> question.apply(trader));
+            (hasShards() ? answeredTo(participantId) : newestSeq()).thenCompose(done -> question.apply(trader));
     }
 
     /** The venue's newest event, once it has answered the commands that are under way. */
@@ -291,21 +298,28 @@ public final class VenueLink
     /** The same for a participant's question. A shard that is down must not hold up those who don't trade on it. */
     public CompletableFuture<Long> newestSeq(final int participantId)
     {
-        return hasShards() ? answered(participantId).thenCompose(done -> newestSeq()) : newestSeq();
+        return hasShards() ? answeredTo(participantId).thenCompose(done -> newestSeq()) : newestSeq();
+    }
+
+    /** Completes once the commands that are under way for one participant have ended. */
+    public CompletableFuture<Void> answeredTo(final int participantId)
+    {
+        return answered(id -> id == participantId);
     }
 
     // A command that failed is told of to whoever sent it.
-    private CompletableFuture<Void> answered(final int participantId)
+    private CompletableFuture<Void> answered(final IntPredicate isAwaited)
     {
         return CompletableFuture.allOf(unanswered.entrySet().stream()
-            .filter(each -> !hasShards() || each.getValue() == participantId).map(Map.Entry::getKey)
+            .filter(each -> isAwaited.test(each.getValue())).map(Map.Entry::getKey)
             .toArray(CompletableFuture[]::new)).exceptionally(failure -> null)
             .orTimeout(patience.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private CompletableFuture<Long> askNewestSeq()
     {
-        return answered(ANYBODY).thenCompose(done -> self()).thenApply(Identity::eventSeq)
+        final boolean awaitsAll = !hasShards();
+        return answered(id -> awaitsAll || id == ANYBODY).thenCompose(done -> self()).thenApply(Identity::eventSeq)
             .orTimeout(patience.toNanos(), TimeUnit.NANOSECONDS);
     }
 

@@ -18,7 +18,6 @@ final class Changes
 
     /** Whether a row may be older than the one before it. */
     boolean hasShards;
-    private int takenRows;
 
     void add(final Row row, final YoungOrders young)
     {
@@ -34,13 +33,5 @@ final class Changes
     {
         return rows.stream().filter(row -> orderId == row.orderId() && isWanted.test(row))
             .reduce((older, newer) -> newer);
-    }
-
-    /** The rows that were added since the last call. */
-    List<Row> takeNewRows()
-    {
-        final List<Row> taken = new ArrayList<>(rows.subList(takenRows, rows.size()));
-        takenRows = rows.size();
-        return taken;
     }
 }

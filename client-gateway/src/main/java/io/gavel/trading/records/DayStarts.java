@@ -1,6 +1,9 @@
 package io.gavel.trading.records;
 
 import io.gavel.database.Sql;
+import io.gavel.schema.AdminReportDecoder;
+import io.gavel.schema.CloseDayDecoder;
+import io.gavel.schema.RejectReason;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -27,6 +30,12 @@ public record DayStarts(long closedNs, long rolledNs)
     {
         return sql.first(row -> new DayStarts(row.getLong(1), row.getLong(2)),
             "SELECT closed_ns, rolled_ns FROM record_day").orElseThrow();
+    }
+
+    static boolean isClose(final AdminReportDecoder report)
+    {
+        return CloseDayDecoder.TEMPLATE_ID == report.commandTemplateId() &&
+            RejectReason.NONE.value() == report.rejectReasonRaw();
     }
 
     static void onClosed(final Sql sql, final long timeNs)

@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
  * An {@link Execution} as a row keeps it: in the venue's units, and with its events as they were recorded.
  *
  * @param firstId     of the order's first row; 0 where the row is a report by itself.
- * @param baseMinor   the balance afterwards, or {@link Holdings#UNKNOWN}.
+ * @param baseMinor   the balance afterwards, or {@link Balances#UNKNOWN}.
  * @param terms       the order's OrderTerms; empty where it has none.
  * @param orderReport the last report that changed the order; empty where that is this one.
  * @param reversed    written last, and only where there is any: a row without it has none.
@@ -93,15 +93,28 @@ record ExecutionBody(long firstId, long placedNs, long value, long feeMinor, lon
     /** The order's next update, by a report that is of no trade. */
     ExecutionBody then(final byte[] nextTerms, final byte[] nextOrigin, final byte[] event)
     {
-        return new ExecutionBody(firstId, placedNs, value, feeMinor, Holdings.UNKNOWN, Holdings.UNKNOWN, nextTerms,
+        return new ExecutionBody(firstId, placedNs, value, feeMinor, Balances.UNKNOWN, Balances.UNKNOWN, nextTerms,
             EMPTY, event, reversed, isCostKnown, nextOrigin);
+    }
+
+    /** As {@link #withoutReports(byte[])}. */
+    ExecutionBody withoutReports()
+    {
+        return then(terms, origin, EMPTY);
+    }
+
+    /** Whether its report says that the order is open. */
+    boolean reportsOpen()
+    {
+        return Row.isOpen(
+            report[MessageHeaderDecoder.ENCODED_LENGTH + ExecutionReportDecoder.ordStatusEncodingOffset()]);
     }
 
     /** A report by itself: it belongs to no order's rows, and changes no holdings. */
     static ExecutionBody ofReport(final byte[] event)
     {
         return new ExecutionBody(
-            0, 0, 0, 0, Holdings.UNKNOWN, Holdings.UNKNOWN, EMPTY, EMPTY, event, Reversed.NOTHING, true, EMPTY);
+            0, 0, 0, 0, Balances.UNKNOWN, Balances.UNKNOWN, EMPTY, EMPTY, event, Reversed.NOTHING, true, EMPTY);
     }
 
     /** The venue gives a rejected order no id: here it has the negative execId of its report. */
@@ -131,8 +144,8 @@ record ExecutionBody(long firstId, long placedNs, long value, long feeMinor, lon
             last == event ? told : report(last, catalog), value, feeMinor,
             0 == terms.length ? Terms.NONE : Terms.of(decodeTerms(terms), instrument), reversed, isCostKnown);
         final Execution execution = new Execution(told, order,
-            Holdings.UNKNOWN == baseMinor ? null : instrument.base().toDecimal(baseMinor),
-            Holdings.UNKNOWN == quoteMinor ? null : instrument.quote().toDecimal(quoteMinor),
+            Balances.UNKNOWN == baseMinor ? null : instrument.base().toDecimal(baseMinor),
+            Balances.UNKNOWN == quoteMinor ? null : instrument.quote().toDecimal(quoteMinor),
             new Execution.Origin(event.senderId(), event.connectionId(), event.instrumentId()));
         return new Attributed(execution, OrderParties.of(last), OrderOrigin.of(origin));
     }

@@ -2,11 +2,11 @@ package io.gavel.trading.records;
 
 import io.gavel.client.ExecutionReport;
 import io.gavel.database.Sql;
+import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradeReversedDecoder;
 import io.gavel.trading.groups.ParticipantSet;
-import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
@@ -21,28 +21,21 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Whose the accounts are, and their balances and positions, as the events add up. Changes stay in memory until
- * they are flushed or taken. For the writer's thread.
+ * The balances and positions in the database. Changes stay in memory until they are flushed or taken. For the writer's
+ * thread.
  */
-final class Holdings
+final class Holdings extends Balances
 {
-    /** Stands for a balance or a fee account that only purged events could tell. */
-    static final long UNKNOWN = Long.MIN_VALUE;
-
-    private static final int NOBODY = -1;
     private static final int CACHED_MAX = 200_000;
 
     private final WriterTables tables;
-    private final ParticipantSet participants;
     private final Map<Long, Owner> owners = new HashMap<>();
     private final Map<Key, Long> balances = new HashMap<>();
     private final Map<Key, Bought> positions = new HashMap<>();
     private final Map<Long, Object[]> changedOwners = new LinkedHashMap<>();
     private final Set<Key> changedBalances = new HashSet<>();
     private final Set<Key> changedPositions = new HashSet<>();
-    private long feeAccountId;
 
-    /** An account is complete where all its events were seen: then a balance that has no row is 0. */
     private record Owner(int participantId, boolean isComplete)
     {
     }
@@ -84,33 +77,29 @@ final class Holdings
     {
     }
 
-    /** It follows the holdings of some participants, and knows the owners of all accounts. */
     Holdings(final WriterTables tables, final ParticipantSet participants)
     {
-        this.participants = participants;
+        super(participants, tables.now().number("SELECT fee_account_id FROM record_state"));
         this.tables = tables;
-        feeAccountId = tables.now().number("SELECT fee_account_id FROM record_state");
     }
 
-    /** An event names an account's owner; it is complete where this event made it, perhaps again after a restore. */
-    void onOwner(final long accountId, final int participantId, final boolean isComplete)
+    @Override
+    void putOwner(final long accountId, final int participantId, final boolean isComplete)
     {
-        if (isComplete || NOBODY == participantId(accountId))
-        {
-            owners.put(accountId, new Owner(participantId, isComplete));
-            changedOwners.put(accountId, new Object[]{accountId, participantId, isComplete ? 1 : 0});
-        }
+        owners.put(accountId, new Owner(participantId, isComplete));
+        changedOwners.put(accountId, new Object[]{accountId, participantId, isComplete ? 1 : 0});
     }
 
-    /** Below 0 where the event that made the account was purged, and no order has named it since. */
+    @Override
     int participantId(final long accountId)
     {
         return owner(accountId).participantId();
     }
 
-    boolean isFollowed(final long accountId)
+    @Override
+    boolean isComplete(final long accountId)
     {
-        return participants.isAll() || participants.has(participantId(accountId));
+        return owner(accountId).isComplete();
     }
 
     private Owner owner(final long accountId)
@@ -121,29 +110,23 @@ final class Holdings
             .orElse(new Owner(NOBODY, false)));
     }
 
+    @Override
     void onFeeAccount(final long accountId)
     {
-        feeAccountId = accountId;
+        super.onFeeAccount(accountId);
         tables.now().update("UPDATE record_state SET fee_account_id = ?", accountId);
     }
 
-    /** An event tells a balance. It cannot be followed from there where the account may get fees unnoticed. */
-    void onBalance(final long accountId, final int assetId, final long minor)
+    @Override
+    void putBalance(final long accountId, final int assetId, final long minor)
     {
-        if (isFollowed(accountId) && (UNKNOWN != feeAccountId || owner(accountId).isComplete()))
-        {
-            final Key key = new Key(accountId, assetId);
-            balances.put(key, minor);
-            changedBalances.add(key);
-        }
+        final Key key = new Key(accountId, assetId);
+        balances.put(key, minor);
+        changedBalances.add(key);
     }
 
-    long balanceMinor(final long accountId, final Asset asset)
-    {
-        return balanceMinor(accountId, asset.assetId());
-    }
-
-    private long balanceMinor(final long accountId, final int assetId)
+    @Override
+    long balanceMinor(final long accountId, final int assetId)
     {
         return balances.computeIfAbsent(new Key(accountId, assetId), key -> tables.unchanged().first(
             row -> row.getLong(1), "SELECT minor FROM record_balances WHERE account_id = ? AND asset_id = ?",
@@ -204,29 +187,16 @@ final class Holdings
             instrumentId);
     }
 
-    /** Settles one side of a trade. */
-    void onTrade(final ExecutionReport report, final Listing instrument)
+    @Override
+    void onTrade(final ExecutionReportDecoder report, final Listing instrument)
     {
-        final long accountId = report.accountId();
-        final long lots = Side.BUY == report.side() ? report.lastQtyLots() : -report.lastQtyLots();
-        settle(report, instrument, lots, report.feeMinor());
-        change(accountId, instrument,
-            held -> lots > 0 ? held.plus(lots, lots * report.lastPxTicks()) : held.plus(lots));
+        super.onTrade(report, instrument);
+        final long lots = boughtLots(report);
+        final long value = lots * report.lastPxTicks();
+        change(report.accountId(), instrument, held -> lots > 0 ? held.plus(lots, value) : held.plus(lots));
     }
 
-    /** Whether the fees of participants who are not followed change a balance that is. */
-    boolean followsFees()
-    {
-        return UNKNOWN != feeAccountId && isFollowed(feeAccountId);
-    }
-
-    /** Such a participant has paid a fee, or got a rebate. */
-    void onFeeOfOther(final Listing instrument, final long feeMinor)
-    {
-        add(feeAccountId, instrument.quote(), feeMinor);
-    }
-
-    /** Their fees have no rows, and can't be taken back. The next transfer tells the fee account's balance again. */
+    /** Others' fees have no rows, and can't be taken back. The next transfer tells the fee account's balance. */
     void forgetFeesOfOthers()
     {
         if (!participants.isAll())
@@ -242,48 +212,19 @@ final class Holdings
     {
         final Listing instrument = report.instrument();
         final long lots = Side.BUY == report.side() ? -report.lastQtyLots() : report.lastQtyLots();
-        settle(report, instrument, lots, -report.feeMinor());
+        settle(report.accountId(), instrument, lots, report.lastPxTicks(), -report.feeMinor());
         // A purchase that opened a position has overwritten the average of any earlier one.
         change(report.accountId(), instrument, held -> lots > 0 ? held.plus(lots) : held.lots() + lots > 0 ?
             held.plus(lots, lots * report.lastPxTicks()) : new Bought(held.lots() + lots, BigDecimal.ZERO));
     }
 
-    private void settle(final ExecutionReport report, final Listing instrument, final long lots, final long feeMinor)
-    {
-        add(report.accountId(), instrument.base(), lots * instrument.lotSize());
-        add(feeAccountId, instrument.quote(), feeMinor);
-        add(report.accountId(), instrument.quote(), -instrument.notionalMinor(report.lastPxTicks(), lots) - feeMinor);
-    }
-
-    /** Settles a bust or a correction. A buyer who holds less than the trade by now keeps his average price. */
-    void onReversed(final TradeReversedDecoder event, final Reversal reversal, final Listing instrument)
+    /** Follows a bust or a correction. A buyer who holds less than the trade by now keeps his average price. */
+    void reversePositions(final TradeReversedDecoder event, final Reversal reversal, final Listing instrument)
     {
         final long lots = event.quantityLots();
-        add(event.buyAccountId(), instrument.quote(), event.buyerMinor());
-        add(event.sellAccountId(), instrument.quote(), event.sellerMinor());
-        add(feeAccountId, instrument.quote(), -event.buyerMinor() - event.sellerMinor());
-        add(event.sellAccountId(), instrument.base(), lots * instrument.lotSize());
-        add(event.buyAccountId(), instrument.base(), -lots * instrument.lotSize());
         change(event.sellAccountId(), instrument, held -> held.plus(lots));
         change(event.buyAccountId(), instrument,
             held -> held.lots() < reversal.oldLots() ? held.plus(-lots) : held.plus(-lots, -reversal.value()));
-    }
-
-    private void add(final long accountId, final Asset asset, final long minor)
-    {
-        add(accountId, asset.assetId(), minor);
-    }
-
-    /** Gives the balance after, which may be {@link #UNKNOWN}. */
-    long add(final long accountId, final int assetId, final long minor)
-    {
-        final long before = isFollowed(accountId) ? balanceMinor(accountId, assetId) : UNKNOWN;
-        if (UNKNOWN != before && 0 != minor)
-        {
-            onBalance(accountId, assetId, before + minor);
-        }
-
-        return UNKNOWN == before ? UNKNOWN : before + minor;
     }
 
     private void change(final long accountId, final Listing instrument, final UnaryOperator<Bought> change)

@@ -1,135 +1,185 @@
 package io.gavel.trading.records;
 
-import io.gavel.gateway.feed.Checkpoint;
-import io.gavel.trading.records.RecordsReader.Extent;
-
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
- * The newest rows of the records, in memory: all that are not committed, and some before them. They only ever continue
- * a commit. Whatever breaks the row of events, such as a restore, a gap or another writer, closes them until the next
- * commit. The records' writer adds to them, and any thread may read.
+ * The newest rows of the participants who are served here, so that an answer or a stream that is a little behind needs
+ * no database. They lie in a ring of plain arrays, which costs the garbage collector nothing. Of everybody else it
+ * notes only the newest event with a row. One thread adds to them, and any thread may read.
  */
 final class LiveRows
 {
-    // Of committed rows, so that a reader that is a little behind needs no database.
-    private static final int KEPT_ROWS = 4_096;
-    private static final int UNREAD_ROWS_MAX = 256;
+    private static final int BYTES_PER_ROW = 256;
+    private static final int ROWS_MIN = 64;
+    private static final int HOLE = -1;
 
-    // Invariant: while it is open, it has each row of the events behind beginSeq, up to endSeq, in order.
-    private final List<Row> rows = new ArrayList<>();
-    private boolean isOpen;
-    private long rewrites;
-    private int epoch;
-    private long beginSeq;
-    private long endSeq;
+    private final ParticipantFilter served = new ParticipantFilter();
+    private final int mask;
+    private final long[] ids;
+    private final long[] timesNs;
+    private final long[] orderIds;
+    private final int[] participantIds;
+    private final int[] addressees;
+    private final int[] lengths;
+    // They count on, and the ring has each body in one piece.
+    private final long[] offsets;
+    private final byte[] bodies;
+    private long oldest;
+    private long end;
+    private long endOffset;
+    // Invariant: it has each of a participant's rows behind both of these events, at least as a hole.
+    private long beginSeq = Long.MAX_VALUE;
+    private LongTable missingSeqs = new LongTable();
+    private LongTable lastSeqs = new LongTable();
 
     /**
      * Rows, oldest first.
      *
-     * @param reachedSeq the newest event of their source. A full page may end before it.
+     * @param reachedSeq up to this event none is missing.
      */
     record Page(List<Row> rows, long reachedSeq)
     {
-    }
-
-    /** Begins behind a commit that is under way, of records that were rewritten so often. */
-    synchronized void open(final long rewritten, final Checkpoint reached)
-    {
-        rows.clear();
-        isOpen = true;
-        rewrites = rewritten;
-        epoch = reached.epoch();
-        beginSeq = reached.eventSeq();
-        endSeq = beginSeq;
-    }
-
-    synchronized void close()
-    {
-        rows.clear();
-        isOpen = false;
-    }
-
-    synchronized boolean isOpen()
-    {
-        return isOpen;
-    }
-
-    /** Adds the rows of the next events, up to a place. False where it is closed, as it is by another epoch. */
-    synchronized boolean add(final List<Row> next, final Checkpoint reached)
-    {
-        if (!isOpen || reached.epoch() != epoch)
+        /** Of rows that were read with a limit. It drops the last event of a full page, which may lack a row. */
+        static Page of(final List<Row> rows, final int limit, final long reachedSeq)
         {
-            close();
-            return false;
+            return new Page(rows, reachedSeq).upTo(rows.size() < limit ? reachedSeq : rows.getLast().eventSeq() - 1);
         }
-        rows.addAll(next);
-        endSeq = reached.eventSeq();
-        return true;
+
+        Page upTo(final long eventSeq)
+        {
+            int count = rows.size();
+            while (count > 0 && rows.get(count - 1).eventSeq() > eventSeq)
+            {
+                count--;
+            }
+            return new Page(rows.subList(0, count), Math.min(reachedSeq, eventSeq));
+        }
     }
 
-    /** Lets go of older rows, which the database has by now. */
-    synchronized void onCommitted(final long committedSeq)
+    /** Takes about so much memory. */
+    LiveRows(final long bytes)
     {
-        final int dropped = Math.min(indexBehind(committedSeq), rows.size() - KEPT_ROWS);
-        if (dropped > 0)
+        final int rows = (int)Long.highestOneBit(Math.max(ROWS_MIN, bytes / BYTES_PER_ROW));
+        mask = rows - 1;
+        ids = new long[rows];
+        timesNs = new long[rows];
+        orderIds = new long[rows];
+        participantIds = new int[rows];
+        addressees = new int[rows];
+        lengths = new int[rows];
+        offsets = new long[rows];
+        bodies = new byte[rows * BYTES_PER_ROW];
+    }
+
+    /** Keeps a participant's rows from now on. */
+    void serve(final int participantId)
+    {
+        served.add(participantId);
+    }
+
+    boolean serves(final int participantId)
+    {
+        return served.mayHave(participantId);
+    }
+
+    /** Forgets all rows. The next ones come behind an event. */
+    synchronized void begin(final long afterSeq)
+    {
+        beginSeq = afterSeq;
+        oldest = end;
+        missingSeqs = new LongTable();
+        lastSeqs = new LongTable();
+    }
+
+    /** An event has a row for a participant, which is not kept. */
+    synchronized void skip(final int addressee, final long eventSeq)
+    {
+        missingSeqs.put(addressee, eventSeq);
+    }
+
+    synchronized void add(final int addressee, final Row row, final boolean isHole)
+    {
+        final int length = isHole ? 0 : row.body().length;
+        final int room = bodies.length - place(endOffset);
+        final long offset = length > room ? endOffset + room : endOffset;
+        endOffset = offset + length;
+        while (end - oldest > mask || oldest < end && endOffset - offsets[slot(oldest)] > bodies.length)
         {
-            beginSeq = rows.get(dropped - 1).eventSeq();
-            rows.subList(0, dropped).clear();
+            final int dropped = slot(oldest++);
+            final long seq = Math.max(missingSeqs.get(addressees[dropped]), Tables.eventSeq(ids[dropped]));
+            missingSeqs.put(addressees[dropped], seq);
         }
+        final int slot = slot(end++);
+        ids[slot] = row.id();
+        timesNs[slot] = row.timeNs();
+        orderIds[slot] = row.orderId();
+        participantIds[slot] = row.participantId();
+        addressees[slot] = addressee;
+        lengths[slot] = isHole ? HOLE : length;
+        offsets[slot] = offset;
+        System.arraycopy(row.body(), 0, bodies, place(offset), length);
+        lastSeqs.put(addressee, row.eventSeq());
+    }
+
+    synchronized boolean hasRowsBehind(final int participantId, final long afterSeq)
+    {
+        return afterSeq >= Math.max(beginSeq, missingSeqs.get(participantId));
+    }
+
+    /** An event behind which a participant has no row. */
+    synchronized long lastSeqOf(final int participantId)
+    {
+        return Math.max(beginSeq, Math.max(lastSeqs.get(participantId), missingSeqs.get(participantId)));
     }
 
     /**
-     * The wanted rows behind an event.
+     * A participant's rows behind one event and up to another, with his payments. They end before a hole.
      *
-     * @param known the last commit that the caller has looked at.
-     * @return null where it lacks some, or does not continue that commit.
+     * @param orderId the only order that is wanted; 0 for all rows.
+     * @return a page that reaches only afterSeq where the next rows are not here.
      */
-    synchronized Page page(final Extent known, final long afterSeq, final Predicate<Row> isWanted, final int limit)
+    synchronized Page page(
+        final int participantId, final long orderId, final long afterSeq, final long toSeq, final int limit)
     {
-        if (!isOpen || null == known || known.rewrites() != rewrites || known.epoch() != epoch || afterSeq < beginSeq)
-        {
-            return null;
-        }
         final List<Row> found = new ArrayList<>();
-        for (int i = indexBehind(afterSeq); i < rows.size() && found.size() < limit; i++)
+        if (!hasRowsBehind(participantId, afterSeq))
         {
-            if (isWanted.test(rows.get(i)))
+            return new Page(found, afterSeq);
+        }
+        final long lastId = Tables.lastId(Math.min(toSeq, lastSeqs.get(participantId)));
+        for (long at = behind(afterSeq); at < end && ids[slot(at)] <= lastId && found.size() < limit; at++)
+        {
+            final int slot = slot(at);
+            if (addressees[slot] == participantId && (0 == orderId || orderIds[slot] == orderId))
             {
-                found.add(rows.get(i));
+                if (HOLE == lengths[slot])
+                {
+                    return new Page(found, toSeq).upTo(Tables.eventSeq(ids[slot]) - 1);
+                }
+                found.add(row(slot));
             }
         }
-        return new Page(found, endSeq);
+        return Page.of(found, limit, toSeq);
     }
 
-    /** Whether the rows behind an event are many, or one of them is urgent. */
-    synchronized boolean isWorthReading(final long afterSeq, final Predicate<Row> isUrgent)
+    private Row row(final int slot)
     {
-        final List<Row> unread = rows.subList(indexBehind(afterSeq), rows.size());
-        return unread.size() >= UNREAD_ROWS_MAX || unread.stream().anyMatch(isUrgent);
+        final int from = place(offsets[slot]);
+        return new Row(ids[slot], participantIds[slot], timesNs[slot], orderIds[slot],
+            Arrays.copyOfRange(bodies, from, from + lengths[slot]));
     }
 
-    /** An order's rows from one event up to another; none where it lacks any of those events. */
-    synchronized List<Row> ofOrder(final long orderId, final long fromSeq, final long toSeq)
+    /** Where the first row behind an event is. */
+    private long behind(final long eventSeq)
     {
-        if (!isOpen || fromSeq <= beginSeq || toSeq > endSeq || toSeq < fromSeq)
-        {
-            return List.of();
-        }
-        return rows.subList(indexBehind(fromSeq - 1), indexBehind(toSeq)).stream()
-            .filter(row -> row.orderId() == orderId).toList();
-    }
-
-    private int indexBehind(final long eventSeq)
-    {
-        int low = 0;
-        int high = rows.size();
+        long low = oldest;
+        long high = end;
         while (low < high)
         {
-            final int middle = low + high >>> 1;
-            if (rows.get(middle).eventSeq() <= eventSeq)
+            final long middle = low + high >>> 1;
+            if (Tables.eventSeq(ids[slot(middle)]) <= eventSeq)
             {
                 low = middle + 1;
             }
@@ -139,5 +189,15 @@ final class LiveRows
             }
         }
         return low;
+    }
+
+    private int slot(final long position)
+    {
+        return (int)position & mask;
+    }
+
+    private int place(final long offset)
+    {
+        return (int)offset & bodies.length - 1;
     }
 }

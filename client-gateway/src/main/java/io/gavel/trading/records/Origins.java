@@ -6,7 +6,6 @@ import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.OrderTermsDecoder;
 
 import java.util.Map;
-import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,11 +21,9 @@ final class Origins
     /**
      * The origin of the order that a report begins.
      *
-     * @param told   what came before the report; empty for nothing.
-     * @param ofPast gives an ended order's newest update by its id, or null.
+     * @param told what came before the report; empty for nothing.
      */
-    byte[] ofNew(final ExecutionReportDecoder report, final byte[] terms, final byte[] told,
-        final LongFunction<ExecutionBody> ofPast)
+    byte[] ofNew(final ExecutionReportDecoder report, final byte[] terms, final byte[] told, final RowMaker.Keeper past)
     {
         final long entryId = entryId(report, terms);
         if (entryId <= 0)
@@ -38,7 +35,7 @@ final class Origins
         {
             return recent;
         }
-        final ExecutionBody entry = ofPast.apply(entryId);
+        final ExecutionBody entry = past.ofAny(report.participantId(), entryId);
         return null == entry ? OrderOrigin.UNKNOWN_BYTES : entry.origin();
     }
 

@@ -43,13 +43,14 @@ public final class Records extends Projection<RecordsReader>
     /** The file's name in the data directory. */
     public static final String FILE_NAME = "records.db";
 
+    /** Longer than an election, and than the time between two commits. */
+    static final long STALL_NS = TimeUnit.SECONDS.toNanos(3);
+
     private static final String REPORTS_FILE_NAME = "drop-copy.db";
-    // A file's commit costs by the page, so large ones are cheap. Other gateways see only what is committed.
+    // A file's commit costs by the page, so large ones are cheap. Other gateways read only what is committed.
     private static final long FILE_COMMIT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long SHARED_COMMIT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int QUESTIONS_OF_ONE_MAX = 256;
-    // Longer than an election, and than the time between two commits.
-    private static final long STALL_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final Database database;
     private final Schema schema;
@@ -58,10 +59,18 @@ public final class Records extends Projection<RecordsReader>
     private final Catalog catalog;
     private final boolean keepsReportsOnly;
     private final GivenIds givenIds;
-    private final LiveRows live = new LiveRows();
+    private final BiFunction<Checkpoint, EventListener, Stream> streams;
     // The questions of each participant who has one under way, which is the first. Guarded by itself.
     private final Map<Integer, Queue<CompletableFuture<Void>>> turns = new HashMap<>();
     private volatile Supplier<List<Integer>> missingShards = List::of;
+    private volatile Adviser adviser = (id, epoch, wantedSeq, waitNs) -> CompletableFuture.completedFuture(wantedSeq);
+
+    /** Knows of rows before the records do. */
+    interface Adviser
+    {
+        /** The event that must be committed for a participant to read all his own up to a wanted one. */
+        CompletableFuture<Long> neededSeq(int participantId, int epoch, long wantedSeq, long maxWaitNs);
+    }
 
     private Records(final Database database, final Retention retention, final Coverage coverage, final Catalog catalog,
         final boolean keepsReportsOnly, final BiFunction<Checkpoint, EventListener, Stream> streams)
@@ -75,6 +84,7 @@ public final class Records extends Projection<RecordsReader>
         this.coverage = coverage;
         this.catalog = catalog;
         this.keepsReportsOnly = keepsReportsOnly;
+        this.streams = streams;
         start();
     }
 
@@ -257,7 +267,9 @@ public final class Records extends Projection<RecordsReader>
             return CompletableFuture.failedFuture(new NotServedException(participantId));
         }
         final long untilNs = System.nanoTime() + maxWaitNs;
-        return neededSeq(participantId, wantedSeq, stall().isPresent() ? 0 : maxWaitNs)
+        final int epoch = Math.max(epoch(), expectedEpoch());
+        return wantedSeq <= eventSeq() ? askBehind(wantedSeq, maxWaitNs, question) :
+            adviser.neededSeq(participantId, epoch, wantedSeq, maxWaitNs)
             .thenCompose(neededSeq -> askBehind(neededSeq, untilNs - System.nanoTime(), question));
     }
 
@@ -326,9 +338,7 @@ public final class Records extends Projection<RecordsReader>
     @Override
     protected ProjectionWriter writer(final Connection connection) throws SQLException
     {
-        final RecordsWriter writer =
-            new RecordsWriter(database, connection, catalog, retention, coverage).publishingTo(live);
-        return keepsReportsOnly ? writer.reportsOnly() : writer;
+        return new RecordsWriter(database, connection, catalog, retention, coverage, keepsReportsOnly);
     }
 
     @Override
@@ -337,22 +347,23 @@ public final class Records extends Projection<RecordsReader>
         return new RecordsReader(connection, catalog);
     }
 
-    /** Another gateway of a shared database may have left participants out since the last look. */
-    void checkCoverage(final Sql sql)
+    void advisedBy(final Adviser newAdviser)
     {
-        if (database.isShared())
-        {
-            coverage.check(database, sql);
-        }
+        adviser = newAdviser;
     }
 
-    LiveRows live()
+    Catalog catalog()
     {
-        return live;
+        return catalog;
     }
 
-    Connection connect() throws SQLException
+    boolean keepsReportsOnly()
     {
-        return database.connect();
+        return keepsReportsOnly;
+    }
+
+    BiFunction<Checkpoint, EventListener, Stream> streams()
+    {
+        return streams;
     }
 }

@@ -245,10 +245,17 @@ public final class RecordsReader
 
     public List<Attributed> attributedCancels(final int participantId, final long answerSeq, final boolean isOnShards)
     {
+        return 0 == answerSeq ? List.of() :
+            cancelsAmong(rows(participantId, answerSeq, RecordsQuery.LIMIT_MAX), isOnShards, catalog);
+    }
+
+    /** The same, given a participant's rows behind the answer. */
+    static List<Attributed> cancelsAmong(final List<Row> rows, final boolean isOnShards, final Catalog catalog)
+    {
         final Predicate<Attributed> isCancel = each -> CancelReason.MASS_CANCEL == each.order().last().cancelReason();
-        return 0 == answerSeq ? List.of() : rows(participantId, answerSeq, RecordsQuery.LIMIT_MAX).stream()
-            .takeWhile(row -> isOnShards || 0 != row.orderId()).filter(row -> 0 != row.orderId())
-            .map(this::attributed).takeWhile(each -> isOnShards || isCancel.test(each)).filter(isCancel).toList();
+        return rows.stream().takeWhile(row -> isOnShards || 0 != row.orderId()).filter(row -> 0 != row.orderId())
+            .map(row -> ExecutionBody.of(row.body()).attributed(catalog))
+            .takeWhile(each -> isOnShards || isCancel.test(each)).filter(isCancel).toList();
     }
 
     /** The open positions of an account, or of each account where it is 0. */

@@ -109,8 +109,12 @@ record Row(long id, int participantId, long timeNs, long orderId, byte[] body)
             return false;
         }
         final int orderReport = behind(TERMS_OFFSET);
-        final int status = body[(0 == lengthAt(orderReport) ? report() : fields(orderReport)) +
-            ExecutionReportDecoder.ordStatusEncodingOffset()];
+        return isOpen(body[(0 == lengthAt(orderReport) ? report() : fields(orderReport)) +
+            ExecutionReportDecoder.ordStatusEncodingOffset()]);
+    }
+
+    static boolean isOpen(final byte status)
+    {
         return OrdStatus.NEW.value() == status || OrdStatus.PARTIALLY_FILLED.value() == status;
     }
 

@@ -40,6 +40,14 @@ final class RowStore
             "SELECT last_id, participant_id, body FROM record_aged WHERE order_id = ?", orderId);
     }
 
+    /** The newest rows of the next open orders, by ascending id. The young ones are not among them. */
+    List<Row> openBehind(final long orderId, final int limit)
+    {
+        return sql.list(row -> new Row(row.getLong(1), row.getInt(2), 0, row.getLong(3), row.getBytes(4)),
+            "SELECT last_id, participant_id, order_id, body FROM record_aged WHERE order_id > ? ORDER BY order_id " +
+            "LIMIT ?", orderId, limit);
+    }
+
     /** The newest row of a participant's order. */
     Optional<Row> newest(final int participantId, final long orderId)
     {

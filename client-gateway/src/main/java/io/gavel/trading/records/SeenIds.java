@@ -162,14 +162,14 @@ public final class SeenIds
         words = null == words ? new AtomicLongArray(wordCount) : words;
     }
 
-    boolean wants(final Row row)
+    boolean isInUse()
     {
-        return null != words && 0 != row.newClOrdIdOffset();
+        return null != words;
     }
 
     void onRow(final Row row)
     {
-        if (wants(row))
+        if (isInUse() && 0 != row.newClOrdIdOffset())
         {
             add(key(row));
             followedIds++;

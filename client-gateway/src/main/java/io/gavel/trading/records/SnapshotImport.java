@@ -140,7 +140,7 @@ final class SnapshotImport
         final long sumMinor = holdings.add(accountId, assetId, minor);
         for (final Lot lot : lotsByAsset.getOrDefault(assetId, List.of()))
         {
-            if (Holdings.UNKNOWN != sumMinor && Math.max(sumMinor, sumMinor - minor) >= lot.minor())
+            if (Balances.UNKNOWN != sumMinor && Math.max(sumMinor, sumMinor - minor) >= lot.minor())
             {
                 holdings.onHeldAtUnknownPrice(accountId, lot.instrumentId(), Math.max(0, sumMinor) / lot.minor());
             }
@@ -170,7 +170,7 @@ final class SnapshotImport
             .cumQtyLots(row.cumQtyLots()).leavesQtyLots(row.orderQtyLots() - row.cumQtyLots());
         final byte[] standing = bytes(report);
 
-        orders.add(new ExecutionBody(Tables.id(eventSeq), row.entryTimeNs(), 0, 0, Holdings.UNKNOWN, Holdings.UNKNOWN,
+        orders.add(new ExecutionBody(Tables.id(eventSeq), row.entryTimeNs(), 0, 0, Balances.UNKNOWN, Balances.UNKNOWN,
             terms, Arrays.equals(accepted, standing) ? ExecutionBody.EMPTY : standing, accepted, Reversed.NOTHING,
             0 == row.cumQtyLots(), OrderOrigin.UNKNOWN_BYTES));
     }

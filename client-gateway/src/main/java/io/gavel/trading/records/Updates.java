@@ -1,44 +1,30 @@
 package io.gavel.trading.records;
 
-import io.gavel.cache.RecentMap;
-import io.gavel.client.ExecutionReport;
+import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.gateway.feed.EventListener;
+import io.gavel.gateway.projection.Projection;
 import io.gavel.process.AgentThread;
-import io.gavel.trading.records.LiveRows.Page;
-import io.gavel.trading.records.RecordsReader.Extent;
+import io.gavel.venue.Listing;
 import io.gavel.venue.Sleeper;
-import org.agrona.CloseHelper;
-import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.Agent;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 
 /**
- * The source of all private streams and drop copies. One thread reads each row of the records once, and hands it to its
- * participant's subscriptions, so a subscription without news costs nothing. It takes the {@link LiveRows} where they
- * have the row, and else waits for its commit. Nothing is queued for a subscription that resumes or is slow: it gets
- * its rows a page at a time and in turn with others, until it has caught up.
+ * The source of all private streams and drop copies, and of the answers to commands. One thread follows the venue's
+ * events by itself, makes the same rows of them as the records do, and hands those to the subscriptions. It never waits
+ * for a database, nor for a thread that does.
  */
 public final class Updates implements AutoCloseable
 {
@@ -46,70 +32,46 @@ public final class Updates implements AutoCloseable
     public static final int ANYBODY = -1;
 
     private static final Logger LOGGER = System.getLogger(Updates.class.getName());
-    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final int CLOSE_TIMEOUT_MS = 5_000;
-    private static final int TAIL_ROWS = 2_000;
-    private static final int PAGE_ROWS = 100;
-    private static final int PAGES_PER_CYCLE = 32;
-    // That an answer may be ahead of the streams: where they get the live rows, and where they wait for commits.
-    private static final long LIVE_BEHIND_EVENTS_MAX = 200;
-    private static final long BEHIND_EVENTS_MAX = 1_000;
-    // An answer waits for the one that its participant got between one and two such strides earlier.
-    private static final int LIVE_STRIDE_ANSWERS = 50;
-    private static final int STRIDE_ANSWERS = 250;
-    // News for more participants than this has piled up, because the senders leave the thread too little time.
-    private static final int CROWD_PARTICIPANTS = 128;
-    private static final long HOLD_MS_MAX = 100;
-    private static final int PACES_MAX = 65_536;
 
     private final Records records;
-    private final LiveRows live;
     private final IntConsumer onKeysChanged;
-    private final AgentThread runner;
+    private final Sleeper sleeper = new Sleeper();
     private final SeenIds seenIds = new SeenIds();
-    private final Sleeper sleeper = new Sleeper().alertedBy(() -> 0);
-    private final Queue<Held> held = new ConcurrentLinkedQueue<>();
-    private final Map<Integer, Pace> paces = RecentMap.of(PACES_MAX);
-    // Invariant: no set stays empty. Other threads read only the keys.
-    private final Map<Integer, Set<Subscriber>> subscribers = new ConcurrentHashMap<>();
-    // Subscriptions that were opened or closed. The fields below it are the thread's own.
-    private final Queue<Subscriber> changed = new ConcurrentLinkedQueue<>();
-    private final Queue<Subscriber> behind = new ArrayDeque<>();
-    private final Set<Subscriber> caughtUp = new HashSet<>();
-    // By event, those of the rows that are being delivered.
-    private final Long2ObjectHashMap<Attributed> attributed = new Long2ObjectHashMap<>();
-    private final Function<Execution, Attributed> attribution = execution -> attributed.get(execution.eventSeq());
-    private volatile Connection connection;
-    private RecordsReader reader;
-    private Extent extent;
-    // Invariant: a subscriber that is not behind has got all its updates up to this event.
-    private volatile long tailSeq;
-    // While the thread hands out the news of a crowd: their last event. Else 0.
-    private volatile long crowdSeq;
+    private final LiveRows live;
+    private final OrderTrails trails;
+    private final Subscribers subscribers;
+    private final LiveFeed feed;
+    private final AgentThread runner;
+    private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
+    // Null while the feed has to begin, or to begin anew.
+    private volatile Tail tail;
 
-    /** An answer that waits for the tail to reach an event. */
-    private record Held(long untilSeq, CompletableFuture<Void> released)
+    /**
+     * How much memory it may take.
+     *
+     * @param stateBytes  for open orders and balances.
+     * @param rowsBytes   for the newest rows.
+     * @param trailsBytes for the {@link OrderTrails}.
+     */
+    record Room(long stateBytes, long rowsBytes, long trailsBytes)
+    {
+        private static final long ROWS_BYTES_MAX = 16 << 20;
+
+        static Room ofHeap()
+        {
+            final long heap = Runtime.getRuntime().maxMemory();
+            return new Room(heap / 3, Math.min(ROWS_BYTES_MAX, heap / 48), heap / 16);
+        }
+    }
+
+    /** How far the rows were made and delivered, and the newest event that may have changed what anybody reads. */
+    private record Tail(int epoch, long eventSeq, long sharedSeq)
     {
     }
 
-    /** Marks every so many of a participant's answers. */
-    private static final class Pace
+    /** Waits for the tail to reach an event. */
+    private record Waiter(int epoch, long eventSeq, long untilNs, CompletableFuture<Boolean> isReached)
     {
-        private int answers;
-        private long markedSeq;
-        private long markedBeforeSeq;
-
-        synchronized long awaitedSeq(final long eventSeq, final int stride)
-        {
-            if (++answers >= stride)
-            {
-                answers = 0;
-                markedBeforeSeq = markedSeq;
-                markedSeq = eventSeq;
-            }
-            // A restore may have lost the marked event.
-            return Math.min(eventSeq, markedBeforeSeq);
-        }
     }
 
     /** Is called by the one thread of all subscriptions, and must not block. */
@@ -146,7 +108,7 @@ public final class Updates implements AutoCloseable
         boolean isReady();
 
         /**
-         * It has all updates up to the records' newest event, for the first time or after it was behind.
+         * It has all updates up to the newest event that was read, for the first time or after it was behind.
          *
          * @return false to be called again soon.
          */
@@ -196,40 +158,58 @@ public final class Updates implements AutoCloseable
         void close();
     }
 
+    /** Follows the same source of events as the records. Two threads must be able to use that. */
+    Updates(final Records records, final IntConsumer onKeysChanged)
+    {
+        this(records, records.streams(), onKeysChanged);
+    }
+
     /**
      * Starts the thread.
      *
-     * @param onKeysChanged gets a participant's id after his keys, or his right to have any, changed; must not block.
-     *                      It may get {@link #ANYBODY}.
+     * @param streams       begins behind a place in the events.
+     * @param onKeysChanged gets a participant's id after his keys, his FIX sessions or his right to have any changed;
+     *                      must not block. It may get {@link #ANYBODY}.
      */
-    public Updates(final Records records, final IntConsumer onKeysChanged)
+    public Updates(final Records records, final BiFunction<Checkpoint, EventListener, Projection.Stream> streams,
+        final IntConsumer onKeysChanged)
+    {
+        this(records, streams, onKeysChanged, Room.ofHeap());
+    }
+
+    Updates(final Records records, final BiFunction<Checkpoint, EventListener, Projection.Stream> streams,
+        final IntConsumer onKeysChanged, final Room room)
     {
         this.records = records;
-        live = records.live();
         this.onKeysChanged = onKeysChanged;
-        tailSeq = records.eventSeq();
-        records.tailedBy(sleeper, () -> !held.isEmpty() || live.isWorthReading(tailSeq, this::isAwaited));
-        runner = new AgentThread(sleeper, error -> LOGGER.log(Level.ERROR, "updates", error), new TailAgent());
+        live = new LiveRows(room.rowsBytes);
+        trails = new OrderTrails(room.trailsBytes);
+        subscribers = new Subscribers(records, live, sleeper);
+        final Tailer tailer = new Tailer();
+        feed = new LiveFeed(records, streams, sleeper, room.stateBytes, tailer);
+        runner = new AgentThread(sleeper, error -> LOGGER.log(Level.ERROR, "updates", error), tailer);
+        records.advisedBy(this::neededSeq);
         runner.start();
     }
 
     /**
      * Any thread: delivers all updates of a participant behind an event, once and in order.
      *
-     * @param afterSeq may be ahead of the records.
+     * @param afterSeq may be ahead of the events that were read.
      */
     public Subscription subscribe(final int participantId, final long afterSeq, final Listener listener)
     {
         return subscribe(participantId, records.epoch(), afterSeq, listener);
     }
 
-    /** The same in an epoch that the records have reached. It ends with a {@link VenueRestoredException} after it. */
+    /** The same in an epoch. It waits for that, and ends with a {@link VenueRestoredException} after it. */
     public Subscription subscribe(
         final int participantId, final int epoch, final long afterSeq, final Listener listener)
     {
         records.coverage().require(participantId);
-        final Subscriber subscriber = new Subscriber(participantId, epoch, afterSeq, listener);
-        changed.add(subscriber);
+        serve(participantId);
+        final Subscriber subscriber = new Subscriber(subscribers, participantId, epoch, afterSeq, listener);
+        subscribers.onChanged(subscriber);
         sleeper.wake();
         if (runner.isClosed())
         {
@@ -238,52 +218,82 @@ public final class Updates implements AutoCloseable
         return subscriber;
     }
 
-    /**
-     * Any thread: completes once the streams lack at most about a hundred of a participant's answers, and after 100 ms
-     * at the latest. A sender whose answers wait for this keeps to the pace of streams and database, which would else
-     * fall behind without bound. A quiet one waits only while news has piled up for many participants.
-     *
-     * @param eventSeq of his newest answer.
-     */
-    public CompletableFuture<Void> near(final int participantId, final long eventSeq)
+    /** Any thread: keeps a participant's next rows in memory. Call it before the command that makes them. */
+    public void serve(final int participantId)
     {
-        final int stride = live.isOpen() ? LIVE_STRIDE_ANSWERS : STRIDE_ANSWERS;
-        final long ownSeq = paces.computeIfAbsent(participantId, id -> new Pace()).awaitedSeq(eventSeq, stride);
-        return hold(Math.max(ownSeq, crowdSeq));
+        live.serve(participantId);
+    }
+
+    /** Any thread: whether a subscription behind an event would find all its rows in memory, but for holes. */
+    public boolean hasRowsBehind(final int participantId, final int epoch, final long afterSeq)
+    {
+        final Tail now = tail;
+        return null != now && now.epoch == epoch && live.hasRowsBehind(participantId, afterSeq);
+    }
+
+    /** As {@link #serve}, and keeps all rows of each order that he places from now on. */
+    public void serveTrails(final int participantId)
+    {
+        serve(participantId);
+        trails.serve(participantId);
     }
 
     /**
-     * Any thread: the execution that an answer of the venue reports, without waiting for a commit.
+     * Any thread: asks the rows in memory as of an event, once they have it.
      *
-     * @return empty where it is not in memory within 100 ms. Then the records have to be asked.
+     * @param known gives the instruments that are known without asking the venue, and else null.
+     * @return empty where the question's answer is, or the event has not come in time. It may complete on the thread
+     *     of the updates, which must not block.
      */
-    public CompletableFuture<Optional<Attributed>> attributedOf(final ExecutionReport answer)
+    public <T> CompletableFuture<Optional<T>> read(final int epoch, final long eventSeq, final long maxWaitNs,
+        final IntFunction<Listing> known, final Function<LiveReader, Optional<T>> question)
     {
-        return executionsFrom(answer, answer.eventSeq()).thenApply(found -> found.stream().findFirst());
+        return reached(epoch, eventSeq, maxWaitNs).thenApply(isReached ->
+            isReached ? question.apply(new LiveReader(live, trails, known, eventSeq)) : Optional.empty());
     }
 
-    /** The same with the order's later executions, up to an event. There are all of them, or none. */
-    public CompletableFuture<List<Attributed>> executionsFrom(final ExecutionReport answer, final long toSeq)
+    /** Any thread: whether the rows up to an event were read, as soon as they are or the time is up. */
+    public CompletableFuture<Boolean> reached(final int epoch, final long eventSeq, final long maxWaitNs)
     {
-        // The records' own catalog may wait for the venue, whose thread this may be.
-        final Catalog catalog = new Catalog(id -> answer.instrument(), id -> null);
-        return hold(live.isOpen() ? toSeq : 0).thenApply(reached ->
+        final Waiter waiter = new Waiter(epoch, eventSeq, System.nanoTime() + maxWaitNs, new CompletableFuture<>());
+        if (!release(waiter, tail, false))
         {
-            final List<Attributed> found = null == answer.instrument() ? List.of() :
-                live.ofOrder(answer.orderId(), answer.eventSeq(), toSeq).stream()
-                .map(row -> ExecutionBody.of(row.body()).attributed(catalog)).toList();
-            // The rows may be of another epoch.
-            return found.isEmpty() || found.getFirst().execution().eventId() != answer.execId() ? List.of() : found;
+            waiters.add(waiter);
+            // The thread may have passed the event meanwhile. Otherwise that event wakes it.
+            release(waiter, tail, runner.isClosed());
+        }
+        return waiter.isReached;
+    }
+
+    /** Completes a waiter if there is nothing more to wait for, and says so. */
+    private static boolean release(final Waiter waiter, final Tail now, final boolean isHopeless)
+    {
+        final boolean isReached = null != now && now.epoch == waiter.epoch && now.eventSeq >= waiter.eventSeq;
+        if (isReached || isHopeless || null != now && now.epoch > waiter.epoch)
+        {
+            waiter.isReached.complete(isReached);
+        }
+        return waiter.isReached.isDone();
+    }
+
+    /** As {@link Records.Adviser#neededSeq}. */
+    private CompletableFuture<Long> neededSeq(
+        final int participantId, final int epoch, final long wantedSeq, final long maxWaitNs)
+    {
+        final Tail before = tail;
+        if (null == before || before.epoch != epoch)
+        {
+            return CompletableFuture.completedFuture(wantedSeq);
+        }
+        return reached(epoch, wantedSeq, maxWaitNs).thenApply(isReached ->
+        {
+            final Tail now = tail;
+            return !isReached || null == now ? wantedSeq :
+                Math.min(wantedSeq, Math.max(now.sharedSeq, live.lastSeqOf(participantId)));
         });
     }
 
-    /** Any thread: completes once the rows up to an event were read, and after 100 ms at the latest. */
-    public CompletableFuture<Void> reached(final long eventSeq)
-    {
-        return hold(eventSeq);
-    }
-
-    /** Gets the client order id of each row that the thread reads. */
+    /** Gets the client order id of each row that the thread makes. */
     public SeenIds seenIds()
     {
         return seenIds;
@@ -292,30 +302,25 @@ public final class Updates implements AutoCloseable
     /** Any thread: the event up to which the rows were read. */
     public long tailSeq()
     {
-        return tailSeq;
+        return subscribers.tailSeq();
     }
 
-    private CompletableFuture<Void> hold(final long untilSeq)
+    /** Any thread: false while it waits for a commit of the records to begin with. */
+    public boolean isFollowing()
     {
-        if (untilSeq <= tailSeq)
-        {
-            return CompletableFuture.completedFuture(null);
-        }
-        final Held answer = new Held(untilSeq, new CompletableFuture<>());
-        held.add(answer);
-        sleeper.wake();
-        return answer.released.completeOnTimeout(null, HOLD_MS_MAX, TimeUnit.MILLISECONDS);
+        return null != tail;
     }
 
-    private void release()
+    /** Of its thread, which new events have to wake. */
+    public Sleeper sleeper()
     {
-        held.removeIf(each -> each.untilSeq <= tailSeq && each.released.complete(null) || each.released.isDone());
+        return sleeper;
     }
 
-    private boolean isAwaited(final Row row)
+    /** Any thread: a clause for an operator, while its thread is blocked. */
+    public Optional<String> problem()
     {
-        return subscribers.containsKey(row.participantId()) || row.isPayment() || row.isKeyChange() ||
-            seenIds.wants(row);
+        return runner.problem();
     }
 
     private static RuntimeException closed()
@@ -323,431 +328,118 @@ public final class Updates implements AutoCloseable
         return new RejectedExecutionException("the gateway is stopping");
     }
 
-    private void admit()
+    /** The thread: it takes the feed's rows to all who need them. */
+    private final class Tailer implements Agent, LiveFeed.Follower
     {
-        for (Subscriber next = changed.poll(); null != next; next = changed.poll())
-        {
-            final Set<Subscriber> own = subscribers.computeIfAbsent(next.participantId, id -> new HashSet<>(2));
-            if (next.isClosed.get())
-            {
-                own.remove(next);
-                subscribers.remove(next.participantId, Set.of());
-            }
-            else if (own.add(next) && next.afterSeq < tailSeq)
-            {
-                next.fallBehind();
-            }
-            caughtUp.add(next);
-            next.failUnless(null == extent || next.epoch >= extent.epoch());
-        }
-    }
-
-    private void forAll(final Consumer<Subscriber> action)
-    {
-        subscribers.values().forEach(own -> own.forEach(action));
-    }
-
-    /** Begins to read a commit, and notices where the rows do not go on from those that were read. */
-    private void look() throws SQLException
-    {
-        if (null == connection)
-        {
-            connection = records.connect();
-            reader = records.reader(connection);
-        }
-        final Extent now = reader.extent();
-        records.checkCoverage(reader.sql);
-        final boolean isRewritten = null != extent && now.rewrites() != extent.rewrites();
-        // A restore may have lost live rows that were never committed.
-        final boolean isOtherHistory = isRewritten || null == extent || now.epoch() != extent.epoch();
-        if (isOtherHistory)
-        {
-            // One that began in the newest epoch has had nothing that is lost.
-            forAll(each -> each.failUnless(each.epoch == now.epoch() && (0 != each.epoch || !isRewritten)));
-        }
-        if (isOtherHistory || tailSeq < now.forgottenSeq())
-        {
-            // Another epoch uses numbers again that the tail has passed.
-            final boolean isOtherEpoch = null != extent && now.epoch() != extent.epoch();
-            reader.keyChanges(isOtherEpoch ? 0 : Math.min(tailSeq, now.reachedSeq())).forEach(onKeysChanged::accept);
-            forAll(Subscriber::fallBehind);
-            seenIds.onGap();
-            tailSeq = now.reachedSeq();
-        }
-        extent = now;
-    }
-
-    private int tail() throws SQLException
-    {
-        final Page page = nextRows();
-        if (null == page)
-        {
-            return 0;
-        }
-        final List<Row> rows = page.rows();
-        final long endSeq = cutToWholeEvents(page, TAIL_ROWS);
-        final Map<Integer, List<Update>> news = new LinkedHashMap<>();
-        attributed.clear();
-        for (final Row row : rows)
-        {
-            seenIds.onRow(row);
-            if (row.isMarked())
-            {
-                subscribers.getOrDefault(row.participantId(), Set.of()).forEach(Subscriber::onMarkedRow);
-            }
-            if (row.isPayment())
-            {
-                subscribers.getOrDefault(PaymentRows.addressee(row), Set.of()).forEach(Subscriber::readByPages);
-            }
-            else if (row.isKeyChange())
-            {
-                onKeysChanged.accept(row.participantId());
-            }
-            else if (subscribers.containsKey(row.participantId()))
-            {
-                news.computeIfAbsent(row.participantId(), id -> new ArrayList<>(2)).add(update(row));
-            }
-        }
-        crowdSeq = news.size() > CROWD_PARTICIPANTS ? endSeq : 0;
-        news.forEach((participantId, updates) -> subscribers.get(participantId).forEach(each -> each.onNews(updates)));
-        crowdSeq = 0;
-        // The live rows may have been ahead of the database.
-        tailSeq = Math.max(tailSeq, endSeq);
-        return rows.size();
-    }
-
-    private Update update(final Row row)
-    {
-        if (row.isMovement())
-        {
-            return reader.update(row);
-        }
-        final Attributed read = reader.attributed(row);
-        attributed.put(row.eventSeq(), read);
-        return read.execution();
-    }
-
-    /** Everybody's rows behind the tail; null where nothing has changed. */
-    private Page nextRows() throws SQLException
-    {
-        final boolean isSameEpoch = null == extent || records.epoch() == extent.epoch();
-        final Page newest = isSameEpoch ? live.page(extent, tailSeq, row -> true, TAIL_ROWS) : null;
-        if (null != newest || isSameEpoch && records.eventSeq() == tailSeq && !live.isOpen())
-        {
-            return newest;
-        }
-        look();
-        final Page page = new Page(reader.rows(tailSeq, TAIL_ROWS), extent.reachedSeq());
-        connection.rollback();
-        return page;
-    }
-
-    /** Drops the last event of a full page, which may lack a row. Returns the event up to which nothing is missing. */
-    private static long cutToWholeEvents(final Page page, final int limit)
-    {
-        final List<Row> rows = page.rows();
-        if (rows.size() < limit)
-        {
-            return page.reachedSeq();
-        }
-        final long lastSeq = rows.get(limit - 1).eventSeq();
-        rows.removeIf(row -> lastSeq == row.eventSeq());
-        return lastSeq - 1;
-    }
-
-    private int catchUp() throws SQLException
-    {
-        int pages = 0;
-        int work = 0;
-        for (int turns = behind.size(); turns > 0 && pages < PAGES_PER_CYCLE; turns--)
-        {
-            // It stays in the queue while the database may fail.
-            final Subscriber next = behind.element();
-            if (next.isReady())
-            {
-                // One that waits for a commit is no reason to stay awake.
-                work += next.readOn() ? 1 : 0;
-                pages++;
-            }
-            behind.remove().isBehind = false;
-            caughtUp.add(next);
-            if (!next.isClosed.get() && next.afterSeq < tailSeq)
-            {
-                next.fallBehind();
-            }
-        }
-        return work;
-    }
-
-    private final class Subscriber implements Subscription
-    {
-        private final int participantId;
-        private final int epoch;
-        private final Listener listener;
-        private final AtomicBoolean isClosed = new AtomicBoolean();
-        private long afterSeq;
-        private boolean isBehind;
-        private volatile boolean isCaughtUp;
-
-        private Subscriber(final int participantId, final int epoch, final long afterSeq, final Listener listener)
-        {
-            this.epoch = epoch;
-            this.participantId = participantId;
-            this.afterSeq = afterSeq;
-            this.listener = listener;
-        }
-
-        private void onNews(final List<Update> updates)
-        {
-            if (isBehind)
-            {
-                return;
-            }
-            afterSeq = Math.max(afterSeq, tailSeq);
-            int from = 0;
-            while (from < updates.size() && updates.get(from).eventSeq() > afterSeq && isReady())
-            {
-                // Room stays for the second half of a transfer.
-                final long endSeq = updates.get(Math.min(from + PAGE_ROWS - 1, updates.size()) - 1).eventSeq();
-                final int first = from;
-                while (from < updates.size() && updates.get(from).eventSeq() <= endSeq)
-                {
-                    from++;
-                }
-                deliver(Collections.unmodifiableList(updates.subList(first, from)), endSeq);
-            }
-            if (from < updates.size())
-            {
-                fallBehind();
-            }
-        }
-
-        private boolean onCaughtUp()
-        {
-            isCaughtUp = true;
-            return listener.onCaughtUp(tailSeq);
-        }
-
-        @Override
-        public long deliveredSeq()
-        {
-            // It falls behind, or ends, before the tail passes a row that it lacks.
-            final long seq = isCaughtUp ? tailSeq : -1;
-            return isCaughtUp && !isClosed.get() ? seq : -1;
-        }
-
-        private void onMarkedRow()
-        {
-            if (listener instanceof Watcher)
-            {
-                readByPages();
-            }
-        }
-
-        /** Marked rows and payments are rare, so they are delivered only by pages. */
-        private void readByPages()
-        {
-            if (!isBehind)
-            {
-                afterSeq = Math.max(afterSeq, tailSeq);
-                fallBehind();
-            }
-        }
-
-        private void fallBehind()
-        {
-            if (!isBehind)
-            {
-                isBehind = true;
-                isCaughtUp = false;
-                behind.add(this);
-            }
-        }
-
-        /** Memory follows the database in the same turn: by the next one, it may have let go of those rows. */
-        private boolean readOn() throws SQLException
-        {
-            final boolean hasRead = readPage();
-            if (hasRead && afterSeq < tailSeq && afterSeq >= extent.reachedSeq() && isReady())
-            {
-                readPage();
-            }
-            return hasRead;
-        }
-
-        /** False where it has to wait for its next rows. */
-        private boolean readPage() throws SQLException
-        {
-            Page page = live.page(extent, afterSeq, row -> PaymentRows.addressee(row) == participantId, PAGE_ROWS);
-            if (null == page)
-            {
-                look();
-                page = new Page(reader.rowsWithPayments(participantId, afterSeq, PAGE_ROWS), extent.reachedSeq());
-                connection.rollback();
-            }
-            if (afterSeq < extent.forgottenSeq())
-            {
-                fail(new NotKeptException(afterSeq, extent.forgottenSeq()));
-                return true;
-            }
-            // It stops at the tail, so that the revocation of a key is known before anything that came after it.
-            final long endSeq = Math.min(tailSeq, cutToWholeEvents(page, PAGE_ROWS));
-            final boolean isWaiting = endSeq <= afterSeq && afterSeq < tailSeq;
-            deliverRows(page.rows().stream().filter(row -> row.eventSeq() <= endSeq).toList(), endSeq);
-            return !isWaiting;
-        }
-
-        private void deliverRows(final List<Row> rows, final long endSeq)
-        {
-            final List<Update> updates = new ArrayList<>();
-            attributed.clear();
-            for (final Row row : rows)
-            {
-                if (PaymentRows.isWarning(row))
-                {
-                    deliver(List.copyOf(updates), row.eventSeq());
-                    updates.clear();
-                    call(() -> listener.onLimitWarning(PaymentRows.warning(row)));
-                }
-                else if (PaymentRows.isDestination(row))
-                {
-                    final NewDestination added = PaymentRows.destination(row, reader.catalog);
-                    deliver(List.copyOf(updates), row.eventSeq());
-                    updates.clear();
-                    call(() -> listener.onNewDestination(added));
-                }
-                else if (row.isPayment())
-                {
-                    final PaymentUpdate payment = PaymentRows.update(row, reader.catalog);
-                    deliver(List.copyOf(updates), row.eventSeq());
-                    updates.clear();
-                    call(() -> listener.onPayment(payment));
-                }
-                else if (row.isMarked() && listener instanceof Watcher watcher)
-                {
-                    final Execution cancel = row.isKeyChange() ? null : (Execution)reader.update(row);
-                    deliver(List.copyOf(updates), row.eventSeq());
-                    updates.clear();
-                    call(null == cancel ? () -> watcher.onNewKey(row.eventSeq(), row.timeNs()) :
-                        () -> watcher.onCancelByOperator(cancel));
-                }
-                else if (!row.isKeyChange())
-                {
-                    updates.add(update(row));
-                }
-            }
-            deliver(Collections.unmodifiableList(updates), endSeq);
-        }
-
-        private boolean isReady()
-        {
-            try
-            {
-                return !isClosed.get() && listener.isReady();
-            }
-            catch (final RuntimeException e)
-            {
-                fail(e);
-                return false;
-            }
-        }
-
-        private void deliver(final List<Update> updates, final long endSeq)
-        {
-            afterSeq = Math.max(afterSeq, endSeq);
-            if (!updates.isEmpty())
-            {
-                call(() -> listener.onUpdates(updates, attribution));
-            }
-        }
-
-        private void call(final Runnable ofListener)
-        {
-            try
-            {
-                if (!isClosed.get())
-                {
-                    ofListener.run();
-                }
-            }
-            catch (final RuntimeException e)
-            {
-                fail(e);
-            }
-        }
-
-        private void failUnless(final boolean isOfThisEpoch)
-        {
-            if (!isOfThisEpoch)
-            {
-                fail(new VenueRestoredException());
-            }
-        }
-
-        private void fail(final RuntimeException failure)
-        {
-            if (!isClosed.getAndSet(true))
-            {
-                changed.add(this);
-                listener.onFailure(failure);
-            }
-        }
-
-        @Override
-        public void close()
-        {
-            isClosed.set(true);
-            changed.add(this);
-        }
-    }
-
-    private final class TailAgent implements Agent
-    {
-        private long retryNs = System.nanoTime();
-        private boolean isFailing;
+        private long advancedNs = System.nanoTime();
 
         @Override
         public int doWork()
         {
-            admit();
-            release();
-            if (System.nanoTime() - retryNs < 0)
+            final int work = feed.poll();
+            if (!waiters.isEmpty())
             {
-                return 0;
+                final long nowNs = System.nanoTime();
+                final boolean isStalled = nowNs - advancedNs > Records.STALL_NS && records.stall().isPresent();
+                final Tail now = tail;
+                waiters.removeIf(each -> release(each, now, isStalled || nowNs - each.untilNs > 0));
             }
-            try
+            subscribers.admit();
+            return work + subscribers.catchUp();
+        }
+
+        @Override
+        public void onBegin(final Checkpoint place, final List<Integer> keyChanges)
+        {
+            keyChanges.forEach(onKeysChanged::accept);
+            seenIds.onGap();
+            jumpTo(place.epoch(), place.eventSeq());
+        }
+
+        private void jumpTo(final int epoch, final long eventSeq)
+        {
+            live.begin(eventSeq);
+            trails.clear();
+            subscribers.open(epoch, eventSeq);
+            tail = new Tail(epoch, eventSeq, eventSeq);
+        }
+
+        @Override
+        public boolean needsReport(final int participantId, final long eventSeq)
+        {
+            if (live.serves(participantId) || seenIds.isInUse())
             {
-                final int work = tail() + catchUp();
-                caughtUp.removeIf(each -> each.isClosed.get() || each.isBehind || each.onCaughtUp());
-                release();
-                if (work > 0 && !(behind.isEmpty() && caughtUp.isEmpty()))
-                {
-                    // Nobody wakes it when a listener gets ready, so only then are its sleeps short.
-                    sleeper.alert();
-                }
-                isFailing = false;
-                return work;
+                return true;
             }
-            catch (final SQLException | RuntimeException e)
+            live.skip(participantId, eventSeq);
+            return false;
+        }
+
+        @Override
+        public void onRow(final Row row, final boolean isHole)
+        {
+            final int addressee = PaymentRows.addressee(row);
+            seenIds.onRow(row);
+            if (row.isKeyChange())
             {
-                if (!isFailing)
-                {
-                    LOGGER.log(Level.ERROR, "private streams wait behind event " + tailSeq + ": " + e);
-                }
-                isFailing = true;
-                retryNs = System.nanoTime() + RETRY_NS;
-                CloseHelper.quietClose(connection);
-                connection = null;
-                return 0;
+                onKeysChanged.accept(row.participantId());
+            }
+            if (live.serves(addressee))
+            {
+                live.add(addressee, row, isHole);
+                trails.onRow(row, isHole);
+                subscribers.onRow(addressee, row, isHole);
+            }
+            else
+            {
+                live.skip(addressee, row.eventSeq());
+            }
+        }
+
+        @Override
+        public void onReached(final Checkpoint place, final long sharedSeq)
+        {
+            final Tail before = tail;
+            if (place.epoch() != before.epoch)
+            {
+                onKeysChanged.accept(ANYBODY);
+                subscribers.onRestore();
+                // Those of the new epoch find its first rows in memory.
+                subscribers.open(place.epoch(), before.eventSeq);
+            }
+            if (null != place.merged() && place.merged().exactAfterSeq() > before.eventSeq)
+            {
+                // Other gateways have other numbers for some of these events. The records refuse to begin among them.
+                jumpTo(place.epoch(), place.eventSeq());
+                return;
+            }
+            subscribers.deliverUpTo(place.eventSeq());
+            advancedNs = place.eventSeq() > before.eventSeq ? System.nanoTime() : advancedNs;
+            tail = new Tail(place.epoch(), place.eventSeq(), sharedSeq);
+        }
+
+        @Override
+        public void onEnd(final boolean isRestored)
+        {
+            tail = null;
+            live.begin(Long.MAX_VALUE);
+            trails.clear();
+            subscribers.close();
+            if (isRestored)
+            {
+                onKeysChanged.accept(ANYBODY);
+                subscribers.onRestore();
             }
         }
 
         @Override
         public void onClose()
         {
-            CloseHelper.quietClose(connection);
-            admit();
-            forAll(each -> each.fail(closed()));
+            feed.close();
+            tail = null;
+            waiters.removeIf(each -> release(each, null, true));
+            subscribers.admit();
+            subscribers.forAll(each -> each.fail(closed()));
         }
 
         @Override
@@ -761,7 +453,7 @@ public final class Updates implements AutoCloseable
     @Override
     public void close()
     {
-        // A server that does not answer is not waited for.
-        runner.close(CLOSE_TIMEOUT_MS, thread -> CloseHelper.quietClose(() -> connection.abort(Runnable::run)));
+        sleeper.alert();
+        runner.close();
     }
 }

@@ -12,18 +12,25 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.Identity;
 import io.gavel.client.OpenOrder;
 import io.gavel.client.OutOfReachException;
+import io.gavel.client.QueryRejectedException;
 import io.gavel.client.WorthUse;
+import io.gavel.client.query.Futures;
 import io.gavel.schema.RejectReason;
 import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.records.Attributed;
+import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.GivenIds;
+import io.gavel.trading.records.LiveReader;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.records.RecordsReader;
+import io.gavel.trading.records.Updates;
 import io.gavel.venue.Listing;
 import io.gavel.venue.OrderParties;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,18 +51,26 @@ public final class Lookups
     /** Begins the message of an {@code UNKNOWN_ORDER} where the records have lost old orders. A time follows. */
     public static final String ORDER_NOT_KEPT = "you have no such order, or it is not kept here as it ended before ";
 
+    /** In place of an event: the venue's newest. */
+    public static final long NOW = Long.MAX_VALUE;
+
     private static final int ACCOUNT_IDS_MAX = 131_072;
+    private static final long HEALTH_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final Map<Integer, Long> mainAccountIds = RecentMap.of(ACCOUNT_IDS_MAX);
     private final VenueLink link;
     private final Records records;
+    private final Updates updates;
     private final long patienceNs;
+    private volatile boolean haveRecordsCaughtUp;
 
-    public Lookups(final VenueLink link, final Records records)
+    public Lookups(final VenueLink link, final Subscriptions subscriptions)
     {
         this.link = link;
-        this.records = records;
-        patienceNs = link.patience().toNanos();
+        records = subscriptions.records;
+        updates = subscriptions.updates;
+        // It gives up before the request does, so that the asker hears that the records are behind.
+        patienceNs = link.patience().toNanos() * 9 / 10;
     }
 
     /** A restore may have lost accounts, and their ids may be given out again. */
@@ -144,6 +159,16 @@ public final class Lookups
         return link.onBehalfOf(participantId).openOrders(accountId);
     }
 
+    /** The venue's id of the participant's open order that has a client's id now. */
+    public CompletableFuture<Optional<Long>> openOrderId(final int participantId, final String clOrdId)
+    {
+        return link.ask(participantId, trader -> trader.orderByClOrdId(clOrdId))
+            .thenApply(order -> Optional.of(order.orderId()))
+            .exceptionallyCompose(failure ->
+                Futures.cause(failure) instanceof QueryRejectedException e && RejectReason.UNKNOWN_ORDER == e.reason() ?
+                completedFuture(Optional.empty()) : CompletableFuture.failedFuture(failure));
+    }
+
     /** What the participant pays, by fee class. */
     public CompletableFuture<List<FeeRates>> fees(final int participantId)
     {
@@ -208,6 +233,37 @@ public final class Lookups
         return link.absence(symbol);
     }
 
+    /** Asks the rows in memory, once they have an event. Where the answer is empty, the records have to be asked. */
+    <T> CompletableFuture<Optional<T>> readLive(final long eventSeq, final Function<LiveReader, Optional<T>> question)
+    {
+        return updates.read(link.epochs().current(), eventSeq, patienceNs, link::knownInstrument, question);
+    }
+
+    /** Has {@link #trails} know the orders that a participant places from now on. */
+    public void keepTrails(final int participantId)
+    {
+        updates.serveTrails(participantId);
+    }
+
+    /**
+     * The executions of each of some orders and of its exit, oldest first, and from memory. An order that is not there
+     * has no entry, and has to be looked up in the records.
+     *
+     * @param untilSeq the last event that counts; {@link #NOW} for the venue's newest.
+     */
+    public CompletableFuture<Map<Long, List<Execution>>> trails(
+        final int participantId, final Collection<Long> orderIds, final long untilSeq)
+    {
+        final Function<LiveReader, Optional<Map<Long, List<Execution>>>> question = reader ->
+        {
+            final Map<Long, List<Execution>> found = new HashMap<>();
+            orderIds.forEach(id -> reader.trail(participantId, id).ifPresent(trail -> found.put(id, trail)));
+            return Optional.of(found);
+        };
+        return (NOW == untilSeq ? link.newestSeq(participantId) : completedFuture(untilSeq))
+            .thenCompose(eventSeq -> readLive(eventSeq, question)).thenApply(found -> found.orElse(Map.of()));
+    }
+
     CompletableFuture<Attributed> execution(final int participantId, final ExecutionReport report)
     {
         return records.askBehind(report.eventSeq(), patienceNs,
@@ -260,6 +316,16 @@ public final class Lookups
     public Optional<OutOfReachException> stall()
     {
         return records.stall();
+    }
+
+    /**
+     * Completes once the records have an event. After they have first caught up it waits only for a moment, so that an
+     * operator can be told how far behind they are.
+     */
+    public CompletableFuture<?> recordsNear(final long eventSeq)
+    {
+        return haveRecordsCaughtUp && stall().isEmpty() ? records.ask(eventSeq, HEALTH_WAIT_NS, reader -> true) :
+            records.askBehind(eventSeq, patienceNs, reader -> haveRecordsCaughtUp = true);
     }
 
     /** The newest event that the records have. */

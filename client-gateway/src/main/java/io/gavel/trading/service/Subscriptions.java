@@ -2,6 +2,7 @@ package io.gavel.trading.service;
 
 import io.gavel.client.AccountSummary;
 import io.gavel.client.GavelClient;
+import io.gavel.events.EventSource;
 import io.gavel.trading.keys.Keys;
 import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.records.Records;
@@ -10,6 +11,7 @@ import io.gavel.trading.records.Update;
 import io.gavel.trading.records.Updates;
 import io.gavel.trading.records.VenueRestoredException;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
 
 import java.util.List;
@@ -36,13 +38,13 @@ public final class Subscriptions implements AutoCloseable
     private final long patienceNs;
     private final Keys keys;
 
-    /** Begins to follow the records. It has a participant's keys read anew whenever his access changes. */
-    public Subscriptions(final VenueLink link, final Records records, final Keys keys)
+    /** Begins to follow the events. It has a participant's keys read anew whenever his access changes. */
+    public Subscriptions(final VenueLink link, final Records records, final EventSource events, final Keys keys)
     {
         this.link = link;
         this.records = records;
         patienceNs = link.patience().toNanos();
-        updates = new Updates(records, participantId ->
+        updates = new Updates(records, events, participantId ->
         {
             accessChanges.incrementAndGet(participantId < 0 ? COUNTERS : participantId % COUNTERS);
             keys.refresh(participantId);
@@ -53,8 +55,31 @@ public final class Subscriptions implements AutoCloseable
 
     private CompletableFuture<Boolean> hasReadAll()
     {
-        return link.newestSeq().thenCompose(eventSeq -> records.askBehind(eventSeq, patienceNs, reader -> eventSeq)
-            .thenCompose(updates::reached).thenApply(waited -> updates.tailSeq() >= eventSeq));
+        return link.newestSeq().thenCompose(eventSeq -> updates.reached(epochs().current(), eventSeq, patienceNs));
+    }
+
+    /** Of the thread that follows the events. */
+    public Sleeper sleeper()
+    {
+        return updates.sleeper();
+    }
+
+    /** False until that thread has begun with a commit of the records, and while it has to begin anew. */
+    public boolean isFollowing()
+    {
+        return updates.isFollowing();
+    }
+
+    /** The last event that it has read. */
+    public long liveEventSeq()
+    {
+        return updates.tailSeq();
+    }
+
+    /** A clause for an operator, while that thread is blocked. */
+    public Optional<String> problem()
+    {
+        return updates.problem();
     }
 
     /**
@@ -69,10 +94,8 @@ public final class Subscriptions implements AutoCloseable
         final GavelClient trader = link.onBehalfOf(participantId);
         final CompletableFuture<List<AccountSummary>> watched =
             listener.wantsBalances() ? trader.accounts() : completedFuture(List.of());
-        final CompletableFuture<Long> newest = link.newestSeq().thenCompose(eventSeq ->
-            records.epoch() == epochs().current() ? completedFuture(eventSeq) :
-            records.askBehind(0, patienceNs, reader -> eventSeq));
-        return newest.thenCombine(watched, (eventSeq, accounts) ->
+        updates.serve(participantId);
+        return link.newestSeq().thenCombine(watched, (eventSeq, accounts) ->
         {
             final Epochs epochs = epochs();
             if (afterSeq > epochs.id(eventSeq) || afterSeq < FROM_NOW)
@@ -100,6 +123,10 @@ public final class Subscriptions implements AutoCloseable
     /** As {@link RecordsReader#keptAfter}, without waiting for records that are behind in this epoch. */
     public CompletableFuture<Long> keptAfter(final int participantId, final long afterSeq)
     {
+        if (updates.hasRowsBehind(participantId, epochs().current(), afterSeq))
+        {
+            return completedFuture(afterSeq);
+        }
         // Blank records can't tell: they may yet begin with a snapshot.
         return records.askBehind(1, patienceNs, reader -> reader.keptAfter(participantId, afterSeq));
     }

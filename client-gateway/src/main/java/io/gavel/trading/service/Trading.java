@@ -166,9 +166,7 @@ public final class Trading
             .thenCompose(outcome -> outcome.firstTry.map(CompletableFuture::completedFuture)
                 .orElseGet(() -> placing.join().onAnswer(outcome.answer)))
             .exceptionallyCompose(failure -> mayHideFirstTry(request, Futures.cause(failure)) ?
-                tries.first(participantId, request, failure) : link.failed(failure, deadline))
-            .thenCompose(placed ->
-                updates.near(participantId, placed.acceptance().eventSeq()).thenApply(near -> placed));
+                tries.first(participantId, request, failure) : link.failed(failure, deadline));
     }
 
     /** Sends an order, unless it repeats one whose id a day's end has just freed. */
@@ -226,6 +224,7 @@ public final class Trading
      */
     public CompletableFuture<List<Execution>> placeAndFollow(final int participantId, final OrderRequest request)
     {
+        updates.serve(participantId);
         return place(participantId, request).thenCompose(placed -> placed.isRepeat() ?
             recordedFrom(participantId, placed.acceptance()) : outcome(participantId, placed.acceptance()));
     }
@@ -233,17 +232,18 @@ public final class Trading
     /** The execution that an answer of the venue reports. */
     public CompletableFuture<Attributed> execution(final int participantId, final ExecutionReport answer)
     {
-        return updates.attributedOf(answer).thenCompose(live ->
-            live.map(CompletableFuture::completedFuture).orElseGet(() -> lookups.execution(participantId, answer)));
+        return lookups.readLive(answer.eventSeq(), reader -> reader.executionsFrom(answer)).thenCompose(live ->
+            live.isPresent() ? completedFuture(live.get().getFirst()) : lookups.execution(participantId, answer));
     }
 
     /** An answer, and what its command did to the order at once: fills, and a rest that was cancelled. */
     private CompletableFuture<List<Execution>> outcome(final int participantId, final ExecutionReport answer)
     {
         // No event says that it is a command's last. But the venue answers this question only behind them all.
-        return link.newestSeq().thenCompose(newestSeq -> updates.executionsFrom(answer, newestSeq))
+        return link.newestSeq()
+            .thenCompose(newestSeq -> lookups.readLive(newestSeq, reader -> reader.executionsFrom(answer)))
             .thenCompose(live -> live.isEmpty() ? recordedFrom(participantId, answer) :
-                completedFuture(live.stream().map(Attributed::execution).toList()))
+                completedFuture(live.get().stream().map(Attributed::execution).toList()))
             .thenApply(all -> all.stream().takeWhile(each -> isOfSameCommand(answer, each.report())).toList());
     }
 
@@ -278,8 +278,26 @@ public final class Trading
     public CompletableFuture<Attributed> attributedCancel(
         final int participantId, final OrderId id, final Instant deadline)
     {
+        updates.serve(participantId);
         return link.send(participantId, deadline, id::cancelBy)
             .thenCompose(answer -> recorded(participantId, id, answer));
+    }
+
+    /** Cancels an open order of the participant's main account, if it fits a description. Otherwise it fails. */
+    public CompletableFuture<Execution> cancelDescribed(
+        final int participantId, final CancelOrder cancel, final Instant deadline)
+    {
+        updates.serve(participantId);
+        return lookups.mainAccountId(participantId).thenCompose(accountId ->
+            link.send(participantId, deadline, trader -> trader.cancelOrder(cancel.account(accountId))))
+            .thenCompose(answer -> recorded(participantId, OrderId.of(answer.orderId()), answer))
+            .thenApply(Attributed::execution);
+    }
+
+    /** Completes once a participant's commands so far are answered, so that the next one overtakes none. */
+    public CompletableFuture<Void> answered(final int participantId)
+    {
+        return link.answeredTo(participantId);
     }
 
     /**
@@ -310,6 +328,7 @@ public final class Trading
         final OrderChange change, final OrderParties parties, final Instant deadline, final Convention... conventions)
     {
         final boolean mustStopWait = List.of(conventions).contains(Convention.STOP_MUST_WAIT);
+        updates.serve(participantId);
         return link.send(participantId, deadline, trader ->
             (id.clOrdId() == null ? trader.order(id.orderId()) : trader.orderByClOrdId(id.clOrdId()))
             .thenCompose(order -> replace(participantId, trader, order.instrument(), change.clOrdId(),
@@ -372,11 +391,20 @@ public final class Trading
     public CompletableFuture<List<Attributed>> attributedCancelAll(
         final int participantId, final long accountId, final String symbol, final Instant deadline)
     {
+        updates.serve(participantId);
         return link.send(participantId, deadline, trader -> trader.massCancel(
             MassCancel.all().account(accountId).symbol(symbol == null ? null : listings.instrument(symbol).symbol())))
             .thenApply(VenueLink::accepted)
-            .thenCompose(answer -> lookups.readAtOnce(participantId, reader ->
-                reader.attributedCancels(participantId, answer.eventSeq(), symbol == null && link.hasShards())));
+            .thenCompose(answer -> cancelledBy(participantId, answer.eventSeq(), symbol == null && link.hasShards()));
+    }
+
+    private CompletableFuture<List<Attributed>> cancelledBy(
+        final int participantId, final long answerSeq, final boolean isOnShards)
+    {
+        return link.newestSeq()
+            .thenCompose(seq -> lookups.readLive(seq, reader -> reader.cancels(participantId, answerSeq, isOnShards)))
+            .thenCompose(live -> live.map(CompletableFuture::completedFuture).orElseGet(() -> lookups.readAtOnce(
+                participantId, reader -> reader.attributedCancels(participantId, answerSeq, isOnShards))));
     }
 
     /**

@@ -274,7 +274,7 @@ public final class TradingRoutes implements Dialect
 
     private CompletableFuture<Object> health(final long eventSeq)
     {
-        return service.lookups().read(reader -> Documents.of(
+        return service.lookups().recordsNear(eventSeq).thenApply(near -> Documents.of(
             "eventSeq", eventSeq, "recordsEventSeq", service.lookups().recordsEventSeq(),
             "newestSealingKey", service.keys().newestSealingKey(), "unopenedKeys", service.keys().unopened(),
             "groupsProblem", requests.groupsProblem(), "certificateWarning", requests.certificateWarning(),

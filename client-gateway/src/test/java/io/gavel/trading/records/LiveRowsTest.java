@@ -25,15 +25,17 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import static io.gavel.trading.records.RecordsTest.listen;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What streams and answers get while the database's commits wait or fail. */
@@ -49,9 +51,8 @@ class LiveRowsTest
     // Commits of rows wait for it, and fail where it gives false.
     private volatile CompletableFuture<Boolean> mayCommit = CompletableFuture.completedFuture(true);
     private volatile boolean isCommitWaiting;
-    // What the next poll finds to be lost, and the last event of epoch 0.
+    // What a restore has lost; null before it.
     private volatile LostEvents lost;
-    private volatile long keptSeq = Long.MAX_VALUE;
 
     @TempDir
     private Path directory;
@@ -70,6 +71,7 @@ class LiveRowsTest
             final ReportedOrders.Order young = orders.place(0, 0, 1, "young", 5);
             commit(records);
             final Heard heard = listen(updates, 0, 0);
+            heard.expect(upTo(3));
             orders.trade(young, 1, 10);
             final CompletableFuture<Long> read = holdCommit(records);
 
@@ -81,7 +83,8 @@ class LiveRowsTest
             final List<Execution> all = updatesOf(heard).stream().map(Execution.class::cast).toList();
             assertEquals(List.of(0L, 100L, 0L, 10L, 300L, 30L), all.stream().map(at -> at.order().value()).toList());
             final ExecutionReport newest = all.get(5).report();
-            assertEquals(all.get(5), updates.attributedOf(newest).join().orElseThrow().execution());
+            assertEquals(all.get(5), updates.read(0, 6, PATIENCE_NS, id -> SHARE, live -> live.executionsFrom(newest))
+                .join().orElseThrow().getFirst().execution());
             assertEquals(3, records.eventSeq());
             assertFalse(read.isDone());
 
@@ -93,53 +96,14 @@ class LiveRowsTest
     }
 
     @Test
-    void shouldBeWorthReadingOnlyForAnUrgentRowOrForMany()
-    {
-        try (Records records = launch("a"))
-        {
-            orders.place(0, 0, 1, "first", 5);
-            commit(records);
-            orders.place(1, 10, 1, "followed", 5);
-            IntStream.range(0, 255).forEach(i -> orders.place(0, 0, 1, "other" + i, 5));
-            commit(records);
-
-            assertTrue(records.live().isWorthReading(1, row -> false));
-            assertFalse(records.live().isWorthReading(2, row -> 1 == row.participantId()));
-            assertTrue(records.live().isWorthReading(2, row -> 0 == row.participantId()));
-        }
-    }
-
-    @Test
-    void shouldHoldAnswersWhileNewsHasPiledUpForManyParticipantsButNotForABusyOne()
-    {
-        try (Records records = launch("a"); Updates updates = new Updates(records, id -> {}))
-        {
-            IntStream.range(0, 200).forEach(id -> orders.reject(id, id, 1, ""));
-            commit(records);
-            final List<Heard> crowd = IntStream.range(0, 200).mapToObj(id -> listen(updates, id, 0)).toList();
-            Awaitility.await().until(() -> crowd.stream().noneMatch(each -> each.calls.isEmpty()));
-            final List<Boolean> waited = new CopyOnWriteArrayList<>();
-            crowd.get(0).duringCall = () -> waited.add(!updates.near(500, 1).isDone());
-
-            IntStream.range(0, 200).forEach(id -> orders.reject(id, id, 1, ""));
-            happen();
-            crowd.get(0).expect(List.of(1L, 201L));
-            IntStream.range(0, 200).forEach(i -> orders.reject(Math.min(i, 1), Math.min(i, 1), 1, ""));
-            happen();
-            crowd.get(0).expect(List.of(1L, 201L, 401L));
-
-            assertEquals(List.of(true, false), waited);
-        }
-    }
-
-    @Test
     void shouldHaveAReadWaitOnlyForTheCommitOfItsOwnParticipantsRows()
     {
-        try (Records records = launch("a"))
+        try (Records records = launch("a"); Updates updates = new Updates(records, id -> {}))
         {
             final ReportedOrders.Order quiet = orders.place(1, 10, 1, "quiet", 5);
             orders.place(0, 0, 1, "first", 5);
             commit(records);
+            awaitTail(updates);
             orders.place(0, 0, 1, "busy", 5);
             holdCommit(records);
             final Supplier<CompletableFuture<Boolean>> isOpen = () -> records.askBehind(
@@ -157,16 +121,17 @@ class LiveRowsTest
     }
 
     @Test
-    void shouldHoldNoMoreThanTwoBatchesAndTellEachOnceAfterACommitHasFailed()
+    void shouldStreamBeyondTwoBatchesAndTellEachOnceAfterACommitHasFailed()
     {
         try (Records records = launch("a"); Updates updates = new Updates(records, id -> {}))
         {
             orders.reject(0, 0, 1, "");
             commit(records);
             final Heard heard = listen(updates, 0, 0);
+            heard.expect(upTo(1));
             orders.reject(0, 0, 1, "");
             holdCommit(records);
-            for (int i = 1; i <= 22_000; i++)
+            for (int i = 1; i <= 42_000; i++)
             {
                 orders.reject(0, 0, 1, "");
                 if (0 == i % 1_000)
@@ -174,17 +139,20 @@ class LiveRowsTest
                     happen();
                 }
             }
-            heard.expect(upTo(20_002));
-            IntStream.range(0, 500).mapToObj(answer -> updates.near(0, orders.eventSeq())).toList()
-                .forEach(CompletableFuture::join);
-            heard.expect(upTo(20_002));
+            heard.expect(upTo(42_002));
+            assertEquals(1, records.eventSeq());
+            final CompletionException refusal = assertThrows(CompletionException.class,
+                () -> records.askBehind(0, orders.eventSeq(), 1_000_000, reader -> 0).join());
+            assertInstanceOf(RecordsBehindException.class, refusal.getCause());
 
             final CompletableFuture<Boolean> failing = mayCommit;
             mayCommit = CompletableFuture.completedFuture(true);
             failing.complete(false);
             final Heard resumed = listen(updates, 0, 0);
-            heard.expect(upTo(22_002));
-            resumed.expect(upTo(22_002));
+            resumed.expect(upTo(42_002));
+            assertEquals(42_002, records.askBehind(orders.eventSeq(), PATIENCE_NS,
+                reader -> reader.rows(0, 0, Integer.MAX_VALUE).size()).join());
+            heard.expect(upTo(42_002));
         }
     }
 
@@ -196,6 +164,7 @@ class LiveRowsTest
             orders.place(0, 0, 1, "kept", 1);
             commit(records);
             final Heard heard = listen(updates, 0, 0);
+            heard.expect(upTo(1));
             // Should a commit come by itself, the lost rows are in the database, and the rest holds all the same.
             List.of("lost", "lost too", "lost as well").forEach(id -> orders.place(0, 0, 1, id, 1));
             happen();
@@ -251,6 +220,11 @@ class LiveRowsTest
                 reader -> reader.rows(0, 0, Integer.MAX_VALUE).stream().map(reader::update).toList()).join(),
                 "seed " + seed);
         }
+    }
+
+    private void awaitTail(final Updates updates)
+    {
+        assertTrue(updates.reached(0, orders.eventSeq(), PATIENCE_NS).join());
     }
 
     private void awaitLast(final Heard heard)
@@ -330,20 +304,20 @@ class LiveRowsTest
     private final class RestorableStream implements Projection.Stream
     {
         private final Projection.Stream events;
+        private final boolean isOfLostEpoch;
 
         private RestorableStream(final Checkpoint from, final EventListener listener)
         {
             events = new ReplayedBatches(batches, from, listener);
+            isOfLostEpoch = null == lost || 0 == from.epoch() && from.eventSeq() > lost.keptSeq();
         }
 
         @Override
         public int poll()
         {
             final LostEvents found = lost;
-            if (null != found)
+            if (null != found && isOfLostEpoch)
             {
-                lost = null;
-                keptSeq = found.keptSeq();
                 throw new LostEventsException(found);
             }
             return events.poll();
@@ -353,7 +327,8 @@ class LiveRowsTest
         public Checkpoint reached()
         {
             final Checkpoint place = events.reached();
-            return new Checkpoint(place.eventSeq(), place.position(), 0, 0, place.eventSeq() > keptSeq ? 7 : 0);
+            final boolean isNew = !isOfLostEpoch && place.eventSeq() > lost.keptSeq();
+            return new Checkpoint(place.eventSeq(), place.position(), 0, 0, isNew ? 7 : 0);
         }
 
         @Override

@@ -530,27 +530,6 @@ class RecordsTest
 
     /** The venue was restored from a backup, and has other events now. */
     @Test
-    void shouldHoldAnAnswerThatIsFarAheadOfTheStreamsButNotForEver()
-    {
-        try (Records records = launch(0); Updates updates = new Updates(records, keyChanges::add))
-        {
-            for (int answer = 1; answer < 100; answer++)
-            {
-                assertTrue(updates.near(0, 1_000 * answer).isDone());
-            }
-            final long startNs = System.nanoTime();
-            CompletableFuture<Void> held = updates.near(0, 100_000);
-            for (int answer = 101; answer <= 500 && held.isDone(); answer++)
-            {
-                held = updates.near(0, 1_000 * answer);
-            }
-            assertTrue(updates.near(1, 1_000_000).isDone(), "a quiet neighbour does not wait");
-            held.join();
-            assertTrue(System.nanoTime() - startNs >= TimeUnit.MILLISECONDS.toNanos(100));
-        }
-    }
-
-    @Test
     void shouldBeginAnewWithARestoredVenue()
     {
         orders.place(0, 0, 1, "lost", 5);
@@ -559,11 +538,11 @@ class RecordsTest
         restored.place(0, 0, 1, "kept", 5);
         restored.place(0, 0, 1, "new", 5);
         final List<byte[]> others = List.of(restored.batch());
-        final List<Projection.Stream> after = new CopyOnWriteArrayList<>();
         final List<Boolean> isRestored = new CopyOnWriteArrayList<>();
         try (Records records = launch(database, 0, (from, listener) ->
         {
             final Projection.Stream before = new ReplayedBatches(batches, from, listener);
+            final List<Projection.Stream> after = new ArrayList<>();
             return new Projection.Stream()
             {
                 @Override

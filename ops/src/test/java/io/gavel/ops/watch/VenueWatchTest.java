@@ -267,7 +267,8 @@ class VenueWatchTest
     {
         clientGateway.put("recordsEventSeq", 4);
         assertVerdict(0, Level.OK, HEALTHY);
-        assertVerdict(5, Level.WARNING, "The client gateway serves stale data.");
+        assertVerdict(5, Level.WARNING,
+            "The client gateway has records that are far behind: it takes orders, but queries wait or fail.");
         clientGateway = Output.object().put("state", Sample.Gateway.STALLED);
         assertVerdict(6, Level.WARNING, "The client gateway keeps its clients waiting.");
     }

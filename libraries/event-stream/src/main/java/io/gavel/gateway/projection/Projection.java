@@ -28,7 +28,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Iterator;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -45,7 +44,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -65,8 +63,6 @@ public abstract class Projection<R> implements AutoCloseable
     // A failure that lasts comes again sooner, also where each new connection works at first.
     private static final long MENDED_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int CLOSE_TIMEOUT_MS = 5_000;
-    // Early commits take a third of the time at most, so they grow with the load.
-    private static final int REST_PER_COMMIT = 2;
     private static final int READERS = 4;
     private static final int QUESTIONS_MAX = 1_024;
 
@@ -79,7 +75,6 @@ public abstract class Projection<R> implements AutoCloseable
     private final AgentThread runner;
     private final Sleeper sleeper = new Sleeper();
     private final Queue<Question<?, R>> questions = new ConcurrentLinkedQueue<>();
-    private final Queue<Need> needs = new ConcurrentLinkedQueue<>();
     private final Queue<Reading<R>> readings = new ConcurrentLinkedQueue<>();
     private final ExecutorService readers;
     private final Set<String> toldFailures = ConcurrentHashMap.newKeySet();
@@ -93,8 +88,6 @@ public abstract class Projection<R> implements AutoCloseable
     private volatile boolean isForgotten;
     private volatile boolean isFailing;
     private volatile boolean isStandingBy;
-    private volatile Sleeper tail;
-    private volatile BooleanSupplier hasNewsForTail = () -> false;
 
     /** The venue's events from a place on, delivered by the thread that polls. */
     public interface Stream extends AutoCloseable
@@ -169,17 +162,12 @@ public abstract class Projection<R> implements AutoCloseable
 
     /** Something to read once an event is committed, or when the time is up. */
     private record Question<T, R>(
-        long eventSeq, long untilNs, Function<R, T> question, CompletableFuture<T> answer)
-    {
-    }
-
-    /** Asks which of the events up to one an owner of rows has to wait for. */
-    private record Need(int ownerId, long eventSeq, long untilNs, CompletableFuture<Long> neededSeq)
+        long eventSeq, CompletableFuture<Void> due, Function<R, T> question, CompletableFuture<T> answer)
     {
     }
 
     /** A commit that is under way. */
-    private record Commit(Checkpoint reached, long begunNs, CompletableFuture<Void> done)
+    private record Commit(Checkpoint reached, CompletableFuture<Void> done)
     {
     }
 
@@ -251,17 +239,6 @@ public abstract class Projection<R> implements AutoCloseable
     public Sleeper sleeper()
     {
         return sleeper;
-    }
-
-    /**
-     * Wakes a thread that reads all news. Where that has to wait for commits, they come early while that is cheap.
-     *
-     * @param hasNews is asked by the writing thread before each wake-up between commits.
-     */
-    public void tailedBy(final Sleeper reader, final BooleanSupplier hasNews)
-    {
-        tail = reader;
-        hasNewsForTail = hasNews;
     }
 
     /** Where it would go on in the stream after a crash; -1 until the database has said so. */
@@ -348,7 +325,7 @@ public abstract class Projection<R> implements AutoCloseable
         final long wantedSeq, final long maxWaitNs, final Function<R, T> question)
     {
         final Question<T, R> asked =
-            new Question<>(wantedSeq, System.nanoTime() + maxWaitNs, question, new CompletableFuture<>());
+            new Question<>(wantedSeq, new CompletableFuture<>(), question, new CompletableFuture<>());
         if (has(wantedSeq) && !isForgotten)
         {
             read(asked);
@@ -356,6 +333,12 @@ public abstract class Projection<R> implements AutoCloseable
         else
         {
             questions.add(asked);
+            // The time runs out also while the database holds up the thread that follows.
+            asked.due().completeOnTimeout(null, maxWaitNs, TimeUnit.NANOSECONDS).thenRun(() ->
+            {
+                questions.remove(asked);
+                read(asked);
+            });
             sleeper.alert();
             if (runner.isClosed())
             {
@@ -365,29 +348,9 @@ public abstract class Projection<R> implements AutoCloseable
         return asked.answer();
     }
 
-    /**
-     * Any thread: the event that an owner of rows has to {@link #ask} for, to read all his own up to a wanted one. So
-     * he waits for no commit of other owners' rows.
-     *
-     * @return completed on a thread that must not block; with the wanted event where nothing better is known in time.
-     */
-    protected final CompletableFuture<Long> neededSeq(final int ownerId, final long wantedSeq, final long maxWaitNs)
-    {
-        final Need need = new Need(ownerId, wantedSeq, System.nanoTime() + maxWaitNs, new CompletableFuture<>());
-        if (!has(wantedSeq))
-        {
-            needs.add(need);
-            sleeper.alert();
-        }
-        if (has(wantedSeq) || runner.isClosed())
-        {
-            need.neededSeq.complete(wantedSeq);
-        }
-        return need.neededSeq;
-    }
-
     private void reject(final Question<?, R> question)
     {
+        question.due().cancel(false);
         question.answer().completeExceptionally(new RejectedExecutionException("the " + name + " is closed"));
     }
 
@@ -525,8 +488,6 @@ public abstract class Projection<R> implements AutoCloseable
         private Commit commit;
         private long deliveredSeq;
         private long committedNs;
-        // Before this time a commit is early.
-        private long restedNs = System.nanoTime();
         private long triedNs = System.nanoTime() - RETRY_NS;
         private long leaseTendedNs = System.nanoTime();
         private long failedNs;
@@ -536,7 +497,6 @@ public abstract class Projection<R> implements AutoCloseable
         @Override
         public int doWork()
         {
-            needs.removeIf(this::resolve);
             answer();
             try
             {
@@ -555,7 +515,6 @@ public abstract class Projection<R> implements AutoCloseable
                     isFailing = false;
                 }
                 final int work = null != commit && writer.isBatchFull() ? 0 : poll();
-                needs.removeIf(this::resolve);
                 return null == stream ? 1 : work + commitWhereDue(0 == work);
             }
             catch (final SQLException | RuntimeException e)
@@ -678,7 +637,7 @@ public abstract class Projection<R> implements AutoCloseable
             return 1;
         }
 
-        /** Publishes what has come, and begins a commit where one is due. */
+        /** Begins a commit where one is due. */
         private int commitWhereDue(final boolean isDrained)
         {
             final Checkpoint reached = stream.reached();
@@ -687,28 +646,20 @@ public abstract class Projection<R> implements AutoCloseable
             {
                 return 0;
             }
-            final boolean isPublished = writer.publish(reached);
-            if (isPublished && !isDrained && hasNewsForTail.getAsBoolean())
-            {
-                tail.wake();
-            }
-            final long nowNs = System.nanoTime();
-            if (null != commit || !isCommitDue(nowNs, isDrained, isPublished))
+            if (null != commit || !isCommitDue(System.nanoTime(), isDrained))
             {
                 return 0;
             }
-            commit = new Commit(reached, nowNs, writer.commitBehind(reached));
+            commit = new Commit(reached, writer.commitBehind(reached));
             commit.done().whenComplete((done, failure) -> sleeper.wake());
             endCommitWhereDone();
             return 1;
         }
 
         /** Where somebody waits, it first takes the events that are there already: a commit costs more than they. */
-        private boolean isCommitDue(final long nowNs, final boolean isDrained, final boolean isPublished)
+        private boolean isCommitDue(final long nowNs, final boolean isDrained)
         {
-            final boolean isTailed = null != tail && (!isPublished || database.isShared());
             return nowNs - committedNs > commitIntervalNs || writer.isBatchRipe() ||
-                isDrained && isTailed && nowNs - restedNs > 0 ||
                 (isDrained || nowNs - committedNs > AWAITED_INTERVAL_NS) && isAwaited(deliveredSeq);
         }
 
@@ -728,7 +679,6 @@ public abstract class Projection<R> implements AutoCloseable
                 database.onCommitted();
                 onCommitted(commit.reached());
                 committedNs = System.nanoTime();
-                restedNs = committedNs + REST_PER_COMMIT * (committedNs - commit.begunNs());
                 commit = null;
                 toldFailures.clear();
                 isFailing = false;
@@ -746,10 +696,6 @@ public abstract class Projection<R> implements AutoCloseable
             merged = reached.merged();
             position = reached.position();
             epoch = reached.epoch();
-            if (null != tail)
-            {
-                tail.wake();
-            }
         }
 
         private void answer()
@@ -758,31 +704,13 @@ public abstract class Projection<R> implements AutoCloseable
             {
                 return;
             }
-            final long nowNs = System.nanoTime();
-            for (final Iterator<Question<?, R>> waiting = questions.iterator(); waiting.hasNext(); )
+            for (final Question<?, R> question : questions)
             {
-                final Question<?, R> question = waiting.next();
-                if (has(question.eventSeq()) || nowNs - question.untilNs() > 0)
+                if (has(question.eventSeq()))
                 {
-                    waiting.remove();
-                    read(question);
+                    question.due().complete(null);
                 }
             }
-        }
-
-        private boolean resolve(final Need need)
-        {
-            // After a restore, the stream may still be that of the epoch before.
-            final boolean isKnown = null != writer && !isForgotten && epoch >= venueEpoch.get();
-            if (isKnown && deliveredSeq >= need.eventSeq)
-            {
-                need.neededSeq.complete(Math.min(need.eventSeq, writer.lastSeqOf(need.ownerId)));
-            }
-            else if (!isKnown || System.nanoTime() - need.untilNs > 0)
-            {
-                need.neededSeq.complete(need.eventSeq);
-            }
-            return need.neededSeq.isDone();
         }
 
         private boolean isAwaited(final long reachedSeq)
@@ -885,7 +813,6 @@ public abstract class Projection<R> implements AutoCloseable
                 tell(e);
             }
             release();
-            needs.removeIf(this::resolve);
             questions.forEach(Projection.this::reject);
         }
 

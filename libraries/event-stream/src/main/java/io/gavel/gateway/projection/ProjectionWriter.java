@@ -42,15 +42,6 @@ public interface ProjectionWriter
         return CompletableFuture.completedFuture(null);
     }
 
-    /**
-     * The newest event so far that has changed what one owner of rows reads, or any later number. It may also be an
-     * earlier number, if that event is committed.
-     */
-    default long lastSeqOf(final int ownerId)
-    {
-        return Long.MAX_VALUE;
-    }
-
     /** Whether a commit should begin as soon as it can, so that whoever waits for the next one waits for few rows. */
     default boolean isBatchRipe()
     {
@@ -59,16 +50,6 @@ public interface ProjectionWriter
 
     /** Whether it holds as much as one commit should. It then gets no events until that commit has begun. */
     default boolean isBatchFull()
-    {
-        return false;
-    }
-
-    /**
-     * Hands what the events up to a place have written to the readers in this process, ahead of the commit.
-     *
-     * @return false where they have to wait for the commit.
-     */
-    default boolean publish(final Checkpoint reached)
     {
         return false;
     }

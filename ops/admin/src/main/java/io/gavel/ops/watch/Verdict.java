@@ -298,6 +298,12 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
     private static Verdict staleGateway(final Sample.Gateway gateway)
     {
         final String subject = "The " + gateway.name();
+        if (gateway.isLagKnown() && gateway.name().startsWith("client gateway"))
+        {
+            return warning(subject + " has records that are far behind: it takes orders, but queries wait or fail.",
+                subject + " lacks " + gateway.lagEvents() + " events in its records.",
+                "Let it catch up. If its lag grows, check its database, its disk and its load.");
+        }
         return switch (gateway.state())
         {
             case Sample.Gateway.UNREACHABLE -> warning(subject + " is down: the venue trades, but not for its clients.",
