@@ -85,7 +85,7 @@ final class VenueSession implements AutoCloseable
         sharesRecords = settings.recordsUrl != null;
         try
         {
-            logOn(settings);
+            final Identity self = logOn(settings);
             listings = new Listings(client, settings.patience, embedded == null,
                 embedded == null ? settings.clock : embedded.clock());
             keys = new Keys(client, settings.masterKey, settings.clock);
@@ -105,7 +105,7 @@ final class VenueSession implements AutoCloseable
                         embedded.events(shardId).wakes(records.sleeper());
                     }));
             }
-            final Lookups lookups = new Lookups(link, subscriptions);
+            final Lookups lookups = new Lookups(link, subscriptions, self.eventSeq());
             service = new TradingService(
                 new Trading(link, listings, lookups, subscriptions), lookups, subscriptions, listings, keys);
             service.funding().archive(settings.payments);
@@ -229,7 +229,7 @@ final class VenueSession implements AutoCloseable
         subscriptions = new Subscriptions(link, records, new MergedFeed(sources(opener, true)), keys);
     }
 
-    private void logOn(final ClientGateway.Settings settings) throws IOException
+    private Identity logOn(final ClientGateway.Settings settings) throws IOException
     {
         Directories.createForData(settings.directory);
         if (embedded == null)
@@ -252,6 +252,7 @@ final class VenueSession implements AutoCloseable
             throw new GavelException(self.name() + " has the role " + self.role() + ", expected GATEWAY: add one " +
                 "by ./gavel participant add NAME --role GATEWAY, and name it by --participant");
         }
+        return self;
     }
 
     private static <T> T atStart(final CompletableFuture<T> answer)

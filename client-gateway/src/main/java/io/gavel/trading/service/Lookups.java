@@ -62,10 +62,12 @@ public final class Lookups
     private final Records records;
     private final Updates updates;
     private final long patienceNs;
-    private volatile boolean haveRecordsCaughtUp;
+    private final long startSeq;
 
-    public Lookups(final VenueLink link, final Subscriptions subscriptions)
+    /** @param startSeq the venue's newest event when the gateway started. */
+    public Lookups(final VenueLink link, final Subscriptions subscriptions, final long startSeq)
     {
+        this.startSeq = startSeq;
         this.link = link;
         records = subscriptions.records;
         updates = subscriptions.updates;
@@ -324,8 +326,9 @@ public final class Lookups
      */
     public CompletableFuture<?> recordsNear(final long eventSeq)
     {
-        return haveRecordsCaughtUp && stall().isEmpty() ? records.ask(eventSeq, HEALTH_WAIT_NS, reader -> true) :
-            records.askBehind(eventSeq, patienceNs, reader -> haveRecordsCaughtUp = true);
+        final boolean haveCaughtUp = records.eventSeq() >= startSeq;
+        return haveCaughtUp && stall().isEmpty() ? records.ask(eventSeq, HEALTH_WAIT_NS, reader -> true) :
+            records.askBehind(eventSeq, patienceNs, reader -> true);
     }
 
     /** The newest event that the records have. */
