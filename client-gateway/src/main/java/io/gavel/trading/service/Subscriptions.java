@@ -17,6 +17,7 @@ import org.agrona.CloseHelper;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
@@ -28,6 +29,7 @@ public final class Subscriptions implements AutoCloseable
     public static final long FROM_NOW = -1;
 
     private static final int COUNTERS = 16_384;
+    private static final long REACH_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     final Updates updates;
 
@@ -123,6 +125,7 @@ public final class Subscriptions implements AutoCloseable
     /** As {@link RecordsReader#keptAfter}, without waiting for records that are behind in this epoch. */
     public CompletableFuture<Long> keptAfter(final int participantId, final long afterSeq)
     {
+        updates.serve(participantId);
         if (updates.hasRowsBehind(participantId, epochs().current(), afterSeq))
         {
             return completedFuture(afterSeq);
@@ -149,10 +152,10 @@ public final class Subscriptions implements AutoCloseable
         return link.newestSeq();
     }
 
-    /** Completes once subscriptions that are up to date have the events up to one, and after 100 ms at the latest. */
+    /** Completes once subscriptions that are up to date have the events up to one, or after about 100 ms. */
     public CompletableFuture<Void> reached(final long eventSeq)
     {
-        return updates.reached(eventSeq);
+        return updates.reached(epochs().current(), eventSeq, REACH_WAIT_NS).thenApply(isReached -> null);
     }
 
     /** The venue's id and its restores, as of the last {@link #eventSeq()} at least. */
