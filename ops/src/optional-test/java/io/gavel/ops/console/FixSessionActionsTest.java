@@ -4,10 +4,12 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.Proposal;
 import io.gavel.ops.action.FixSessionChanges;
 import io.gavel.ops.action.ProposalText;
+import io.gavel.ops.cli.Errors;
 import io.gavel.sandbox.Sandbox;
 import io.gavel.schema.Role;
 import io.gavel.trading.TradedVenue;
 import io.gavel.trading.fix.SessionDefinition;
+import io.gavel.venue.Feature;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -22,6 +24,7 @@ import static io.gavel.ops.console.Visitor.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** An operator looks after FIX sessions in the console. */
@@ -93,6 +96,18 @@ class FixSessionActionsTest
 
             assertEquals(List.of("ODD|Unreadable"), olga.rows(ALL, PANEL, 0, 2));
             olga.carryOut("remove-fix-session", Map.of("compId", "ODD"), "unreadable");
+        }
+    }
+
+    @Test
+    void shouldSayWhatToDoUntilTheUpgradeHasEnded()
+    {
+        try (Sandbox sandbox = Sandbox.start(Sandbox.START, 0, Feature.FIX_SESSIONS.behaviour() - 1))
+        {
+            final Exception refusal =
+                assertThrows(Exception.class, () -> FixSessionChanges.all(sandbox.operatorClient()));
+
+            assertTrue(Errors.describe(refusal).contains("./gavel activate"), Errors.describe(refusal));
         }
     }
 
