@@ -1,5 +1,5 @@
-# Three nodes, both gateways, the console, the reporter and a backup on one machine.
-# "docker compose up --wait" starts them. docs/operating/containers.md has the rest.
+# Three nodes, a market data gateway, two client gateways, the console, the reporter and a backup.
+# They run on one machine. "docker compose up --wait" starts them. docs/operating/containers.md has the rest.
 name: gavel
 
 # Compose replaces a container if a label changes, but not if a config does. So each service has its configs as labels too.
@@ -9,7 +9,7 @@ configs:
       gavel.members=node0:9000,node1:9000,node2:9000
       gavel.data.dir=/var/lib/gavel/data
       gavel.durability=sync
-      gavel.processes=gateway=gateway:9101,client-gateway=client-gateway:9102,console=console:9103,backup=backup:9104,reporter=reporter:9106
+      gavel.processes=gateway=gateway:9101,client-gateway=client-gateway:9102,fix-gateway=fix-gateway:9102,console=console:9103,backup=backup:9104,reporter=reporter:9106
   # Only the client gateway reaches it, and that limits each client.
   gateway:
     content: &gateway-text |
@@ -169,22 +169,36 @@ services:
       client-gateway serve --data data --host 0.0.0.0 --port 8091 --market-data http://gateway:8080/
       --participant door --password-file /secrets/door/door.password --master-key-file /secrets/master/key
       --reports /reports --plain-networks 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
-      --metrics-host 0.0.0.0 --metrics-port 9102 --notifier /notifier.properties
+      --fix-port 9878 --metrics-host 0.0.0.0 --metrics-port 9102 --notifier /notifier.properties
     configs: [venue, notifier.properties]
     labels: {gavel.config.venue: *venue-text, gavel.config.notifier: *notifier-text}
     depends_on:
       setup: {condition: service_completed_successfully}
-    healthcheck:
+    healthcheck: &client-gateway-health
       test: curl -fsS http://127.0.0.1:8091/v1/health
       interval: 5s
       start_period: 5m
-    ports: ["127.0.0.1:8091:8091"]
+    ports: ["127.0.0.1:8091:8091", "127.0.0.1:9878:9878"]
     volumes:
       - client-gateway:/var/lib/gavel
       - notifier:/notifier
       - reports:/reports
       - secret-door:/secrets/door:ro
       - secret-master:/secrets/master:ro
+  # A FIX member's second address. It takes a session over at its logon.
+  fix-gateway:
+    <<: *gavel
+    hostname: fix-gateway
+    command: >-
+      client-gateway serve --data data --host 0.0.0.0 --port 8091 --market-data http://gateway:8080/ --connection 1
+      --participant door --password-file /secrets/door/door.password --master-key-file /secrets/master/key
+      --plain-networks 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
+      --fix-port 9878 --metrics-host 0.0.0.0 --metrics-port 9102
+    depends_on:
+      setup: {condition: service_completed_successfully}
+    healthcheck: *client-gateway-health
+    ports: ["127.0.0.1:9879:9878"]
+    volumes: ["fix-gateway:/var/lib/gavel", "secret-door:/secrets/door:ro", "secret-master:/secrets/master:ro"]
   console:
     <<: *event-reader
     command: console --data data --metrics-host 0.0.0.0 --metrics-port 9103 --host 0.0.0.0 --port 8070 --tls-self-signed --notifier /notifier.properties
@@ -223,6 +237,7 @@ volumes:
   node2:
   gateway:
   client-gateway:
+  fix-gateway:
   console:
   notifier:
   reports:

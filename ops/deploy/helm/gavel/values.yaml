@@ -86,7 +86,7 @@ marketData:
 
 clientGateways:
   # Each group may also have records, the JDBC URL of a PostgreSQL database of its own, and args.
-  # With fixClaim, the name of a ReadWriteMany claim of its own, all its pods serve FIX, and not only the first.
+  # Each of its pods serves FIX. With two or more, a session goes on when its pod is lost.
   groups:
     - {name: main, serves: all, replicas: 2}
   # How long at most a gateway that is told to stop waits for what is under way.

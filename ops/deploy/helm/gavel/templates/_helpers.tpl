@@ -139,7 +139,6 @@ The template of a pod. It takes:
   secrets, optionalSecrets  file names in /etc/gavel, and the keys of the venue's Secret that they hold
   env, secretEnv            variables, and their values or their keys in that Secret
   mounts                    directories, and the Secrets that they hold
-  fixClaim                  the claim of a volume for FIX sessions
   usesDatabase              whether it gets the passwords for PostgreSQL
   usesNotifier              whether it gets the notifier's Secret if there is one, and then those passwords too
   ports                     by name. With one named metrics it is a server, which has probes.
@@ -266,9 +265,6 @@ spec:
         - {name: data, mountPath: /var/lib/gavel}
         - {name: shm, mountPath: /dev/shm}
         - {name: tmp, mountPath: /tmp}
-        {{- if .fixClaim }}
-        - {name: fix, mountPath: /var/lib/gavel/fix}
-        {{- end }}
         {{- if .files }}
         - {name: configuration, mountPath: /etc/gavel, readOnly: true}
         {{- end }}
@@ -281,9 +277,6 @@ spec:
     {{- end }}
     - {name: shm, emptyDir: {medium: Memory, sizeLimit: {{ .values.shm }}}}
     - {name: tmp, emptyDir: {}}
-    {{- with .fixClaim }}
-    - {name: fix, persistentVolumeClaim: {claimName: {{ quote . }}}}
-    {{- end }}
     {{- if .files }}
     - name: configuration
       projected:

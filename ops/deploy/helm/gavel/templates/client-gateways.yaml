@@ -39,17 +39,16 @@ exec gavel "$@" --connection "${HOSTNAME##*-}"
 {{ include "gavel.server" (dict "root" $ "component" "client-gateway" "values" $values "hasBudget" true
   "name" (print "gateway-" .name) "service" "gateway-pods" "labels" (printf "gavel/group: %q" .name) "replicas" .replicas
   "script" (include "gavel.clientGatewayScript" $) "args" (concat $args $values.args (.args | default list))
-  "files" (list "venue.properties" "groups.txt") "fixClaim" .fixClaim
+  "files" (list "venue.properties" "groups.txt")
   "secrets" (dict "gateway.password" "gateway.password" "master.key" "master.key")
   "optionalSecrets" (dict "master.key.previous" "master.key.previous")
   "mounts" (dict "/etc/tls" ($values.tlsSecret | default (print $name "-gateway-tls")))
   "usesDatabase" (or .records $.Values.reporter.database) "usesNotifier" true
   "ports" (include "gavel.withSdkPorts" (list $ (dict "https" 8091 "fix" 9878 "metrics" 9102)) | fromJson)) }}
 ---
-# Without a shared volume, the first pod has all FIX sessions.
-{{- $first := printf "statefulset.kubernetes.io/pod-name: %s-gateway-%s-0" $name .name }}
+# Any pod of the group takes a FIX session over at its logon.
 {{ include "gavel.service" (dict "root" $ "component" "client-gateway" "name" (print "fix-" .name) "values" $values.service
-  "labels" (ternary $first (printf "gavel/group: %q" .name) (empty .fixClaim)) "ports" (dict "fix" 9878)) }}
+  "labels" (printf "gavel/group: %q" .name) "ports" (dict "fix" 9878)) }}
 {{- end }}
 ---
 # Any gateway serves any client, and forwards to its group. Each counts a client's limits on its own.

@@ -73,7 +73,7 @@ class ChartInClusterTest
         trade("first");
         assertTrue(cli().run("curl", "-fsS", "--cacert", "/tmp/ca.crt", "https://venue-console.exchange.svc:8070/")
             .contains("<html"));
-        asOperator("venue-gateway-even-0", "fix session add ALICE --for alice --fix-dir /var/lib/gavel/fix");
+        cli().run("gavel", "fix", "session", "add", "ALICE", "--for", "alice");
         awaitHealth();
 
         final JsonNode node = uid(CORE + "/pods/venue-node-0");

@@ -305,16 +305,14 @@ class ChartTest
     }
 
     @Test
-    void shouldServeFixAtEveryGatewayOfAGroupThatSharesItsSessions() throws IOException, InterruptedException
+    void shouldServeFixAtEveryGatewayOfAGroupWithoutASharedVolume() throws IOException, InterruptedException
     {
-        final Map<String, JsonNode> objects = render("clientGateways.groups[1].fixClaim=shared");
+        final Map<String, JsonNode> objects = render();
         final JsonNode set = objects.get("StatefulSet v-gateway-odd");
-        final List<String> words = arguments(objects, "gateway-odd");
 
         assertEquals(set.at("/spec/selector/matchLabels"), objects.get("Service v-fix-odd").at("/spec/selector"));
-        assertEquals(List.of("shared"), set.findValuesAsString("claimName"));
-        assertTrue(set.findValuesAsString("mountPath").contains(words.get(words.indexOf("--fix-dir") + 1)));
-        assertTrue(objects.get("Service v-fix-even").toString().contains("v-gateway-even-0"));
+        assertTrue(arguments(objects, "gateway-odd").contains("--fix-port"));
+        assertEquals(List.of(), set.findValuesAsString("claimName"));
     }
 
     @Test

@@ -126,6 +126,7 @@ class InitCommandTest
     {
         final Run run = Run.of("init", folder.toString(), "--hosts=a,b,c", "--backup=" + backup);
         assertEquals(0, run.status(), run.err());
+        assertTrue(run.out().contains("a:9878 b:9878 c:9878"), run.out());
 
         final VenueFolder host = new VenueFolder(folder.resolve("b"));
         assertEquals("10.77.0.2", settings("b/node1.properties").node().host());

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Writes a new venue into a folder. */
@@ -141,7 +142,7 @@ public final class InitCommand extends GavelCommand
             }
             HostLists.write(directory);
             SyncedFiles.syncTree(directory);
-            print(folders);
+            print(folders, fixAddresses(ports, settings.groups));
             return 0;
         }
         catch (final IOException | RuntimeException e)
@@ -401,7 +402,14 @@ public final class InitCommand extends GavelCommand
                 FreePorts.blocks((count + Members.PORTS_PER_NODE - 1) / Members.PORTS_PER_NODE), nodesHere());
     }
 
-    private void print(final List<Path> folders)
+    /** For each group of client gateways, the addresses that its members list in their FIX engines. */
+    private List<String> fixAddresses(final NewVenue.Ports ports, final int groupCount)
+    {
+        return IntStream.range(0, groupCount).mapToObj(group -> (groupCount > 1 ? "group " + group + ": " : "") +
+            hosts.stream().map(host -> host + ":" + ports.fix(group)).collect(Collectors.joining(" "))).toList();
+    }
+
+    private void print(final List<Path> folders, final List<String> fix)
     {
         final ObjectNode document = Output.object().put("directory", directory.toString());
         folders.stream().map(Path::toString).forEach(document.putArray("folders")::add);
@@ -410,12 +418,12 @@ public final class InitCommand extends GavelCommand
             document.put("backupKey", backupKey().toString());
         }
         final Path market = directory.resolve(VenueFolder.MARKET);
-        output.print(document, !hosts.isEmpty() ? stepsOfHosts(folders, market) :
+        output.print(document, !hosts.isEmpty() ? stepsOfHosts(folders, market, fix) :
             "Wrote a venue into " + directory + ".\nThe first start applies " + market +
             ", which has two instruments and two traders.\n" + keyAdvice() + "Start it:\n  ./gavel up " + directory);
     }
 
-    private String stepsOfHosts(final List<Path> folders, final Path market)
+    private String stepsOfHosts(final List<Path> folders, final Path market, final List<String> fix)
     {
         final String tunnels = !hasTunnels() ? "" : "Each folder, and yours, has its WireGuard tunnels in " +
             Tunnels.FILE_NAME + ". Start them first, on each machine as root:\n  " + Tunnels.START + "\n";
@@ -427,7 +435,9 @@ public final class InitCommand extends GavelCommand
             folders.stream().map(folder -> "  ./gavel up " + folder + "\n").collect(Collectors.joining()) +
             "Describe your market and your operators in " + market + ", and apply it from your own machine:\n" +
             "  ./gavel apply " + market + " --venue " + directory + "\n" +
-            "Then see what the venue still needs before it takes real money:\n" +
+            "A FIX member lists these addresses in its engine. Each takes its session over from another:\n" +
+            fix.stream().map(line -> "  " + line + "\n").collect(Collectors.joining()) +
+            "Last, see what the venue still needs before it takes real money:\n" +
             "  ./gavel doctor --go-live --venue " + directory;
     }
 }

@@ -40,7 +40,7 @@ public final class KitCommand extends GavelCommand
         | FIX, over TLS | %4$s |
 
         Give your program all addresses of a kind: those of a standby region answer only after it has taken over.
-        Have it trust `certificates.pem`. For FIX, ask the venue for a session.
+        Have it trust `certificates.pem`. For FIX, ask the venue for a session. It goes on at any of the FIX addresses.
 
         ## A first order
 

@@ -404,7 +404,8 @@ public final class NewVenue
             machine.connection,
             "--master-key-file secrets/master.key --data data/client-" + name,
             "--host " + machine.host + " --port " + ports.http(group),
-            settings.has(Service.FIX) ? "--fix-port " + ports.fix(group) + " --fix-dir data/fix" : "",
+            settings.has(Service.FIX) ?
+                "--fix-port " + ports.fix(group) + " --fix-dir " + ofGroup("data/fix", group) : "",
             authority != null ? tls + (0 == group ? " --sdk-port " + ports.sdk : "") : "",
             settings.has(Service.REPORTER) ? "--reports " + REPORTS : "",
             settings.has(Service.GATEWAY) ? "--market-data " + url(local(machine), ports.gateway) : "",
