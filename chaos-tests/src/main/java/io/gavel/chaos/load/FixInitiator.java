@@ -20,6 +20,7 @@ import quickfix.SessionFactory;
 import quickfix.SessionID;
 import quickfix.SessionSettings;
 import quickfix.SocketInitiator;
+import quickfix.field.BeginSeqNo;
 import quickfix.field.ClOrdID;
 import quickfix.field.HandlInst;
 import quickfix.field.MsgType;
@@ -41,6 +42,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -60,6 +62,7 @@ public final class FixInitiator implements AutoCloseable
     private final SocketInitiator initiator;
     private final Session session;
     private final AtomicReference<IllegalStateException> failure = new AtomicReference<>();
+    private final AtomicInteger resendsOfAll = new AtomicInteger();
     private volatile String lastLogout = "none";
     // Below 0 unless the next logon resets.
     private volatile long resetAfterExecId = -1;
@@ -75,6 +78,21 @@ public final class FixInitiator implements AutoCloseable
         public Logon(final int port, final String beginString, final String name, final String password)
         {
             this(port, beginString, name, password, "127.0.0.1", null);
+        }
+    }
+
+    /**
+     * Where a session stands.
+     *
+     * @param resendsOfAll how often either side has asked for all messages from the first on.
+     */
+    public record Numbers(int nextSent, int nextReceived, int resendsOfAll)
+    {
+        /** Whether both sides have counted on since then, and neither has forgotten what it had got. */
+        public boolean follow(final Numbers before)
+        {
+            return nextSent > before.nextSent && nextReceived > before.nextReceived &&
+                resendsOfAll == before.resendsOfAll;
         }
     }
 
@@ -173,6 +191,11 @@ public final class FixInitiator implements AutoCloseable
             () -> new IllegalStateException(logon.name + " can't log on; its last Logout: " + lastLogout));
     }
 
+    Numbers numbers()
+    {
+        return new Numbers(session.getExpectedSenderNum(), session.getExpectedTargetNum(), resendsOfAll.get());
+    }
+
     boolean isLoggedOnAt(final int port)
     {
         final Responder connection = session.getResponder();
@@ -267,6 +290,10 @@ public final class FixInitiator implements AutoCloseable
             if (is(MsgType.LOGOUT, message))
             {
                 lastLogout = message.getOptionalString(Text.FIELD).orElse("without a text");
+            }
+            if (message.getOptionalString(BeginSeqNo.FIELD).filter("1"::equals).isPresent())
+            {
+                resendsOfAll.incrementAndGet();
             }
             final boolean isUnaskedReset =
                 resetAfterExecId < 0 && message.getOptionalString(ResetSeqNumFlag.FIELD).orElse("N").equals("Y");

@@ -145,6 +145,11 @@ public final class FixTrader extends GatewayTrader
         new Patience(STREAM_PATIENCE, RETRY_MS).await(unanswered::isEmpty);
     }
 
+    public FixInitiator.Numbers numbers()
+    {
+        return initiator.numbers();
+    }
+
     /** At rest: gives the session time to bring the report of an event, and reads the engine's store. */
     public FixJournal journal(final long lastEventSeq) throws InterruptedException
     {

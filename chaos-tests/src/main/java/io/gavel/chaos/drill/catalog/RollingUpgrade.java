@@ -92,7 +92,8 @@ public final class RollingUpgrade
         if (hasNewRules())
         {
             activate(older.behaviourMax() + 1, newer.behaviourMax());
-            rollout.awaitEveryClient();
+            // The gateway's start shows that the FIX sessions keep their numbers under the new rules too.
+            rollout.moveGateways(newer);
             expectOldNodeToStop();
         }
         else

@@ -2,6 +2,8 @@ package io.gavel.chaos.drill.catalog;
 
 import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.load.BrokerProcess;
+import io.gavel.chaos.load.FixInitiator.Numbers;
+import io.gavel.chaos.load.FixTrader;
 import io.gavel.chaos.load.GatewayTrader;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.chaos.upgrade.LoadedClasses;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -156,6 +159,7 @@ final class Rollout
         }
 
         final LocalClientGateway gateway = venue.clientGateway();
+        final List<Numbers> before = fixNumbers();
         stage.fault("SIGTERM of " + CLIENT_GATEWAY + ", to get " + build.name());
         end(CLIENT_GATEWAY, gateway.pid(), gateway::isAlive);
         gateway.placement().build(build.classPath());
@@ -165,6 +169,25 @@ final class Rollout
         awaitEveryClient();
         stage.awaitNewAnswer();
         prove(venue, CLIENT_GATEWAY, gateway.pid(), build);
+        checkFixNumbers(before);
+    }
+
+    /** Of each FIX session. */
+    private List<Numbers> fixNumbers()
+    {
+        return stage.load().gatewayTraders().stream().filter(FixTrader.class::isInstance)
+            .map(trader -> ((FixTrader)trader).numbers()).toList();
+    }
+
+    /** After each client has traded: the FIX sessions have gone on with their numbers. */
+    private void checkFixNumbers(final List<Numbers> before)
+    {
+        final List<Numbers> after = fixNumbers();
+        for (int i = 0; i < before.size(); i++)
+        {
+            stage.check(after.get(i).follow(before.get(i)),
+                "expected a FIX session to go on from " + before.get(i) + ", actual " + after.get(i));
+        }
     }
 
     private static void end(final String name, final long pid, final BooleanSupplier isAlive)
