@@ -19,7 +19,8 @@ secrets:
 market:
   # The text of a market file: --set-file market.file=market.yaml
   file: ""
-  # A Secret with NAME.password for each of its participants. Without one, set their passwords afterwards.
+  # A Secret with NAME.password for each of its participants, and COMPID.fix-password for each FIX session.
+  # Without one, set their passwords afterwards.
   passwords: ""
 
 notifier:

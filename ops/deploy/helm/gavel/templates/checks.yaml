@@ -51,6 +51,3 @@
 {{- fail "marketData.autoscaling.minReplicas is above maxReplicas" }}
 {{- end }}
 {{- end }}
-{{- if regexMatch "(?m)^fixSessions *:" .Values.market.file }}
-{{- fail "market.file has fixSessions, which are kept in a gateway's pod: add them there, by gavel fix session add" }}
-{{- end }}

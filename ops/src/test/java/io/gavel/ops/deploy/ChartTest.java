@@ -387,7 +387,6 @@ class ChartTest
         "nodes.settings.gavel\\.members=a:9000 | gavel.members",
         "reporter.database=" + DATABASE + "&password=x | database",
         "marketData.autoscaling.minReplicas=9 | above maxReplicas",
-        "market.file=fixSessions: [] | fix session add",
         "clientGateways.groups=[{\"name\":\"a\",\"serves\":\"all\",\"replicas\":14}] | replicas",
         "clientGateways.groups=[{\"name\":\"a\",\"serves\":\"1\",\"replicas\":1}," +
             "{\"name\":\"a\",\"serves\":\"2\",\"replicas\":1}] | twice" })
