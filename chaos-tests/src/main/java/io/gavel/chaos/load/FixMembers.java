@@ -5,7 +5,6 @@ import io.gavel.client.GavelOperator;
 import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.schema.Role;
 import io.gavel.trading.fix.SessionDefinition;
-import io.gavel.trading.fix.SessionRegistry;
 import org.agrona.CloseHelper;
 import quickfix.FixVersions;
 
@@ -69,14 +68,14 @@ public final class FixMembers implements AutoCloseable
     }
 
     private FixMember add(final Terms terms, final int participantId, final List<LocalClientGateway> addresses,
-        final int countdownSeconds)
+        final int countdownSeconds) throws InterruptedException
     {
         final SessionDefinition session = new SessionDefinition().password(FixMember.PASSWORD);
         session.compId = terms.name();
         session.participantId = participantId;
         session.isDropCopy = terms.isDropCopy();
         session.cancelOnDisconnectSeconds = countdownSeconds;
-        new SessionRegistry(addresses.getFirst().fixDirectory()).put(session);
+        done(admin.defineFixSession(session.compId, participantId, session.toBytes()));
         all.add(new FixMember(terms, participantId, addresses, logs, seed + all.size()));
 
         return all.getLast();

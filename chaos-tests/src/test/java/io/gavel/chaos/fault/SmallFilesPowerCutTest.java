@@ -1,17 +1,13 @@
 package io.gavel.chaos.fault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.ops.cli.Secrets;
 import io.gavel.suite.Prerequisites;
 import io.gavel.tls.Certificates;
-import io.gavel.trading.fix.SessionDefinition;
-import io.gavel.trading.fix.SessionRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -59,18 +55,5 @@ class SmallFilesPowerCutTest
         disk.cutPower();
         Certificates.selfSigned(dir, "127.0.0.1");
         assertEquals(trusted, Files.readString(pem));
-    }
-
-    @Test
-    void shouldKeepAFixSessionAndItsRemoval() throws IOException
-    {
-        final SessionRegistry registry = new SessionRegistry(dir);
-        final SessionDefinition session = new SessionDefinition();
-        session.compId = "ALICE";
-        registry.put(session);
-        disk.cutPower();
-        assertTrue(registry.remove("ALICE"));
-        disk.cutPower();
-        assertEquals(Optional.empty(), registry.find("ALICE"));
     }
 }

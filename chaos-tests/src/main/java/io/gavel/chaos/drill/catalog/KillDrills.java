@@ -127,8 +127,8 @@ final class KillDrills
     }
 
     /**
-     * As {@link #clientGateway}; the sessions' stores outlive the gateway's other files, as on a shared volume. In a
-     * quarter of the rounds the sessions first have to live through the leader's death alone.
+     * As {@link #clientGateway}; the FIX directory always stays, so no message may come twice. In a quarter of the
+     * rounds the sessions first have to live through the leader's death alone.
      */
     static void fixGateway(final DrillStage stage) throws Exception
     {

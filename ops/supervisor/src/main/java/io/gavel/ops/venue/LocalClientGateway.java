@@ -144,7 +144,7 @@ public final class LocalClientGateway
             data().resolve(Certificates.SELF_SIGNED_PEM_FILE_NAME);
     }
 
-    /** Gives a trader a session for orders. Sessions and their stores are kept outside {@link #data()}. */
+    /** Gives a trader a session for orders by a file, which a gateway of an earlier release takes too. */
     public void addFixSession(final String compId, final int traderId, final String password)
     {
         final SessionDefinition session = new SessionDefinition().password(password);
@@ -159,7 +159,7 @@ public final class LocalClientGateway
         return participantId;
     }
 
-    /** The directory of its FIX sessions and their stores. */
+    /** The directory of its FIX sessions' messages. It lies outside {@link #data()}. */
     public Path fixDirectory()
     {
         return hasFix() ? file("--fix-dir") : runner.folder().data().resolve("fix");
