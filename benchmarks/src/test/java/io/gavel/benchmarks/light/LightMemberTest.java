@@ -12,15 +12,12 @@ import io.gavel.sandbox.Sandbox;
 import io.gavel.sandbox.SandboxGateways;
 import io.gavel.sandbox.Trader;
 import io.gavel.trading.fix.SessionDefinition;
-import io.gavel.trading.fix.SessionRegistry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import quickfix.FixVersions;
 
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -87,11 +84,9 @@ class LightMemberTest
 
     @Test
     @Tag("slow")
-    void shouldTakeAcceptancesAndFailAtARefusalInEachProtocol(@TempDir final Path directory) throws Exception
+    void shouldTakeAcceptancesAndFailAtARefusalInEachProtocol() throws Exception
     {
-        final SandboxGateways.Settings settings = new SandboxGateways.Settings();
-        settings.fixDirectory = directory;
-        try (Sandbox sandbox = Sandbox.start(); SandboxGateways gateways = SandboxGateways.start(sandbox, settings))
+        try (Sandbox sandbox = Sandbox.start(); SandboxGateways gateways = SandboxGateways.start(sandbox))
         {
             sandbox.list(Market.of(LightMembers.SYMBOL));
             final Trader trader = sandbox.trader("sdk");
@@ -100,7 +95,7 @@ class LightMemberTest
             final SessionDefinition session = new SessionDefinition().password(PASSWORD);
             session.compId = "fix";
             session.participantId = sandbox.trader("fix").participantId();
-            new SessionRegistry(directory).put(session);
+            done(sandbox.operator().defineFixSession(session.compId, session.participantId, session.toBytes()));
             try (LightMember sdk = new SdkMember(trader.context(), trader.accountId());
                 LightMember rest = new RestMember(URI.create(key.url()), signer);
                 LightMember fix = new FixMember(fixLogon(gateways.fixPort())))
