@@ -363,9 +363,10 @@ final class ClientCore implements ShardCore
         }
         if (!offer(command))
         {
+            agent.wake();
             awaitRoom(command);
         }
-        agent.wake();
+        WakeUps.onCommand(agent);
         return session.terminalCause();
     }
 

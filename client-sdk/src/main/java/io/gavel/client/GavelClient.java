@@ -270,6 +270,15 @@ public final class GavelClient implements AutoCloseable
         return new GavelClient(route, clOrdIds, onBehalfOf, deadlineNs, Objects.requireNonNull(fixOrigin), true);
     }
 
+    /**
+     * Runs code that sends several commands, and wakes the clients' threads once at its end. That costs less, and the
+     * commands travel in one batch. If the code waits for an answer, that may come 100 ms later than otherwise.
+     */
+    public static void together(final Runnable sending)
+    {
+        WakeUps.together(sending);
+    }
+
     /** The FIX sessions that the venue keeps, for operators and gateways. */
     public FixSessionDesk fixSessions()
     {

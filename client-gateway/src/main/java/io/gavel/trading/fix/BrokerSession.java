@@ -99,6 +99,8 @@ final class BrokerSession extends ApplicationAdapter implements Desk
         final long signedMs = Math.max(store.get(Mark.SIGNED_MS),
             stored == null ? 0 : new LoggedSession(definition, stored.journal()).get(Mark.SIGNED_MS));
         SessionDefinition.expect(proof.signedMs() == 0 || proof.signedMs() > signedMs, "the signature was used before");
+        // A gateway that was paused finds Logons of a broker who is at another one by now.
+        SessionDefinition.expect(!link.transport().isAbandoned(), "the broker has hung up");
         journal = new SessionJournal(service.link(), definition, store, link::wake);
         // A gateway that will refuse the Logon must not take the session from one that serves it.
         if (stored != null && service.lookups().serves(definition.participantId))

@@ -6,12 +6,12 @@ import io.gavel.gateway.projection.Retention;
 import io.gavel.http.EventLoops;
 import io.gavel.monitoring.Meters;
 import io.gavel.process.Threads;
+import io.gavel.threads.VitalThreads;
 import io.gavel.tls.Certificates;
 import io.gavel.trading.market.Upstream;
 import io.gavel.trading.marketdata.MarketGateways;
 import io.gavel.trading.service.TradingService;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.ClientAuth;
@@ -26,7 +26,6 @@ import quickfix.Message;
 import javax.net.ssl.SSLContext;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,10 +57,10 @@ public final class FixAcceptor implements AutoCloseable
     // Each with its end.
     private final Map<Link, CompletableFuture<Void>> links = new ConcurrentHashMap<>();
     private final EventLoopGroup sockets = EventLoops.start(1, "fix-sockets");
-    private final ScheduledExecutorService adopter =
-        Executors.newSingleThreadScheduledExecutor(Threads.daemons("session-adoption"));
+    private final ScheduledExecutorService upkeep =
+        Executors.newScheduledThreadPool(2, Threads.daemons("session-upkeep"));
     private final FixCounts counts = new FixCounts();
-    private final Channel server;
+    private final FixPort port;
     private boolean isClosed;
 
     /** How an acceptor listens. */
@@ -95,15 +94,15 @@ public final class FixAcceptor implements AutoCloseable
         this.settings = settings;
         this.upstream = upstream;
         shared = new Link.Shared(settings, counts, definitions, new LinkLoop(System::nanoTime), desks);
-        final ChannelFuture bound = EventLoops.server(this::accept).group(sockets)
-            .childOption(ChannelOption.SO_KEEPALIVE, true)
-            .bind(settings.host, settings.port).awaitUninterruptibly();
-        server = bound.channel();
-        if (!bound.isSuccess())
+        try
         {
-            close();
-            throw new IOException("cannot serve FIX on " + settings.host + ":" + settings.port +
-                ": choose another port or address, or end the process that has it", bound.cause());
+            port = new FixPort(EventLoops.server(this::accept).group(sockets)
+                .childOption(ChannelOption.SO_KEEPALIVE, true), settings.host, settings.port);
+        }
+        catch (final IOException e)
+        {
+            release();
+            throw e;
         }
     }
 
@@ -125,7 +124,9 @@ public final class FixAcceptor implements AutoCloseable
             new Upstream("fix-market-data", marketData));
         final FixAcceptor acceptor = new FixAcceptor(
             settings, parts.upstream(), definitions, (link, logon) -> new BrokerSession(parts, link, logon));
-        acceptor.adopter.scheduleWithFixedDelay(new Adoption(settings, definitions), 1, 1, TimeUnit.SECONDS);
+        VitalThreads.repeat(acceptor.upkeep, new Adoption(settings, definitions), 1, 1, TimeUnit.SECONDS);
+        VitalThreads.repeat(
+            acceptor.upkeep, () -> acceptor.port.onLook(service.link().isConnected()), 1, 1, TimeUnit.SECONDS);
         return acceptor;
     }
 
@@ -181,13 +182,14 @@ public final class FixAcceptor implements AutoCloseable
         counts.register(meters);
     }
 
-    /** A clause for an operator, if the sessions' stores can't be written. */
+    /** A clause for an operator, if it takes no sessions, or can't write their stores. */
     public Optional<String> problem()
     {
         final Optional<String> readOnly =
             Optional.of(settings.directory + " can't be written to").filter(_ -> !Files.isWritable(settings.directory));
 
-        return Disks.problem(settings.directory).or(() -> readOnly).map(fault -> "FIX sessions fail, as " + fault);
+        return Disks.problem(settings.directory).or(() -> readOnly).map(fault -> "FIX sessions fail, as " + fault)
+            .or(() -> Optional.of("its FIX port is closed").filter(_ -> !port.isOpen()));
     }
 
     boolean hasConnections()
@@ -202,7 +204,7 @@ public final class FixAcceptor implements AutoCloseable
 
     public int port()
     {
-        return ((InetSocketAddress)server.localAddress()).getPort();
+        return port.number();
     }
 
     /** Cuts every connection without a Logout. */
@@ -214,10 +216,7 @@ public final class FixAcceptor implements AutoCloseable
     /** Frees the port, and begins to log the sessions out. */
     public synchronized void logOut()
     {
-        if (server.isOpen())
-        {
-            server.close().awaitUninterruptibly();
-        }
+        port.close();
         links.keySet().forEach(link -> link.logOut("the gateway is stopping"));
     }
 
@@ -240,8 +239,13 @@ public final class FixAcceptor implements AutoCloseable
         CompletableFuture.allOf(links.values().toArray(CompletableFuture[]::new))
             .completeOnTimeout(null, time.toNanos(), TimeUnit.NANOSECONDS).join();
         links.keySet().forEach(Link::cut);
+        release();
+    }
+
+    private void release()
+    {
+        upkeep.shutdown();
         CloseHelper.close(upstream);
         sockets.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
-        adopter.shutdown();
     }
 }

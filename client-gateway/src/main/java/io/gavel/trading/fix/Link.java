@@ -111,6 +111,7 @@ final class Link extends ApplicationAdapter
     private int logonSeqNum;
     private Desk desk;
     private Resends resends;
+    private MessageWriter writer;
     private Application application;
 
     private interface Step
@@ -280,6 +281,7 @@ final class Link extends ApplicationAdapter
         }
         session.setHeartBeatInterval(logon.isSetField(HeartBtInt.FIELD) ? logon.getInt(HeartBtInt.FIELD) : 0);
         session.setResponder(transport);
+        writer = new MessageWriter(id);
         logonRoute = Route.backTo(logon);
         resends = new Resends(this, desk, logonRoute, settings.clock);
     }
@@ -585,7 +587,19 @@ final class Link extends ApplicationAdapter
     void send(final Message message)
     {
         counts.sent.increment();
-        session.send(logonRoute.address(message));
+        logonRoute.address(message);
+        if (session.isLoggedOn() && MessageWriter.writes(message))
+        {
+            final String text = writer.write(message, store.getNextSenderMsgSeqNum(), Instant.now());
+            store.set(store.getNextSenderMsgSeqNum(), text);
+            store.incrNextSenderMsgSeqNum();
+            log.onOutgoing(text);
+            transport.send(text);
+        }
+        else
+        {
+            session.send(message);
+        }
     }
 
     /** Sends from any thread, and never blocks. A broker that is too far behind is disconnected. */

@@ -108,6 +108,13 @@ final class OrderEntry
         }
     }
 
+    /** Whether {@link #submit} may wait for the venue's answers to earlier commands. */
+    boolean mayWait(final Request request)
+    {
+        return !request.isFirstTry() ||
+            request.is(MsgType.ORDER_CANCEL_REPLACE_REQUEST) && known.namedBy(request) == null;
+    }
+
     private CompletableFuture<Outcome> command(final Request request, final long afterSeq)
     {
         // The venue would take it for a new order if a day has begun since. No later command may pass this one.

@@ -104,8 +104,8 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
         subscriptions = service.subscriptions();
         known = new KnownOrders(journal.key());
         own = new OwnOrders(store, journal.key());
-        submissions = new Submissions(sharedCommands);
         entry = new OrderEntry(service, link.definition(), journal, reports, known, this::hears);
+        submissions = new Submissions(sharedCommands, entry::mayWait);
     }
 
     /** Takes the time that the broker's clock shows now. */

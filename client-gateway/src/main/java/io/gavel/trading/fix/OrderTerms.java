@@ -61,11 +61,10 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
     private static final Set<String> TYPES_WITHOUT_PRICE = Set.of("1", "3", "J", Request.MARKET_ON_CLOSE);
     private static final Set<String> TYPES_WITHOUT_STOP =
         Set.of("1", "2", Request.MARKET_ON_CLOSE, Request.LIMIT_ON_CLOSE);
-    private static final String HELD = "5";
     private static final String ALL_OR_NONE = "G";
     // Each allows what the venue need not do, or forbids what it never does, such as to route or to adjust an order.
     private static final Set<String> USUAL_INSTRUCTIONS =
-        Set.of("1", HELD, "B", "E", "F", "H", "J", "N", "X", "g", "h", "n");
+        Set.of("1", "5", "B", "E", "F", "H", "J", "N", "X", "g", "h", "n");
 
     /** The venue's reason for refusing a request that could not be sent to it. */
     RejectReason fault()
@@ -179,9 +178,12 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
     {
         final Listing instrument = instrument();
         final String currency = text(Currency.FIELD);
-        expect(currency == null || currency.equals(instrument.quote().symbol()) ||
-            currency.equals(instrument.base().symbol()) && decimal(CashOrderQty.FIELD) == null,
-            "Currency (15): expected " + instrument.quote().symbol());
+        if (currency != null)
+        {
+            expect(currency.equals(instrument.quote().symbol()) ||
+                currency.equals(instrument.base().symbol()) && decimal(CashOrderQty.FIELD) == null,
+                "Currency (15): expected " + instrument.quote().symbol());
+        }
         final Instant start = Request.time(message(), EffectiveTime.FIELD);
         expect(start == null || !start.isAfter(Request.time(message().getHeader(), SendingTime.FIELD)),
             "EffectiveTime (168) after SendingTime is not supported: send the order when it is to work");
@@ -233,7 +235,8 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
     private PostOnly postOnly()
     {
         PostOnly postOnly = null;
-        for (final String instruction : message().getOptionalString(ExecInst.FIELD).orElse(HELD).split(" "))
+        final String instructions = text(ExecInst.FIELD);
+        for (final String instruction : instructions == null ? List.<String>of() : List.of(instructions.split(" ")))
         {
             switch (instruction)
             {

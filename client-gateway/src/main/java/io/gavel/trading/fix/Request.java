@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quickfix.FieldConvertError;
 import quickfix.InvalidMessage;
@@ -50,6 +51,9 @@ record Request(long id, Message message, String type, Route route, boolean isInD
     static final String POST_ONLY = "6";
     static final String NO_ID = "NONE";
 
+    private static final List<String> FILLERS = List.of(NO_ID, "[N/A]", "NA", "*");
+    private static final Pattern ORDER_ID = Pattern.compile("[1-9]\\d{0,17}");
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
     private static final Duration FRESH = Duration.ofMinutes(2);
 
     Request(final long id, final Message message, final boolean isInDoubt)
@@ -126,6 +130,10 @@ record Request(long id, Message message, String type, Route route, boolean isInD
     /** When it was first sent, by the broker's clock. */
     Optional<Instant> firstSent()
     {
+        if (!isRepeat() && !message.getHeader().isSetField(OrigSendingTime.FIELD))
+        {
+            return Optional.ofNullable(time(message.getHeader(), SendingTime.FIELD));
+        }
         return Stream.of(time(message.getHeader(), SendingTime.FIELD), time(message.getHeader(), OrigSendingTime.FIELD),
             isPossResend() ? time(message, TransactTime.FIELD) : null).filter(Objects::nonNull).min(Instant::compareTo);
     }
@@ -149,7 +157,7 @@ record Request(long id, Message message, String type, Route route, boolean isInD
     /** Engines fill a required tag with one of these where they have nothing to say. */
     static boolean isGiven(final String value)
     {
-        return !List.of(NO_ID, "[N/A]", "NA", "*").contains(value);
+        return !FILLERS.contains(value);
     }
 
     Optional<String> given(final int tag)
@@ -188,7 +196,7 @@ record Request(long id, Message message, String type, Route route, boolean isInD
     OrderId target()
     {
         final String orderId = text(OrderID.FIELD);
-        if (orderId != null && orderId.matches("[1-9]\\d{0,17}"))
+        if (orderId != null && ORDER_ID.matcher(orderId).matches())
         {
             return OrderId.of(Long.parseLong(orderId));
         }
@@ -230,7 +238,10 @@ record Request(long id, Message message, String type, Route route, boolean isInD
     {
         return fields.getOptionalString(tag).map(text ->
         {
-            expect(text.matches("\\d{1,18}"), tag + "=" + text + ": expected a number");
+            if (!NUMBER.matcher(text).matches())
+            {
+                throw new IllegalArgumentException(tag + "=" + text + ": expected a number");
+            }
             return Long.parseLong(text);
         }).orElse(otherwise);
     }

@@ -24,7 +24,7 @@ import quickfix.field.SettlCurrency;
 import quickfix.field.Symbol;
 import quickfix.field.SymbolSfx;
 
-import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -106,12 +106,15 @@ final class RequestFields
     {
         final String type = text(request.getHeader(), MsgType.FIELD);
         final String symbol = fields.getOptionalString(Symbol.FIELD).orElse(outerSymbol);
-        for (final Iterator<Field<?>> each = fields.iterator(); each.hasNext();)
+        final Set<Integer> honoured = HONOURED.get(type);
+        final boolean hasGroups = fields.groupKeys().iterator().hasNext();
+        for (final Field<?> field : fields)
         {
-            final int tag = each.next().getTag();
-            if (HONOURED.get(type).contains(tag) || LISTS.contains(tag) && fields.hasGroup(tag))
+            final int tag = field.getTag();
+            final boolean isGroup = hasGroups && fields.hasGroup(tag);
+            if (honoured.contains(tag) || isGroup && LISTS.contains(tag))
             {
-                for (final Group group : fields.hasGroup(tag) ? fields.getGroups(tag) : Set.<Group>of())
+                for (final Group group : isGroup ? fields.getGroups(tag) : List.<Group>of())
                 {
                     final Optional<String> refusal = refusal(request, group, symbol);
                     if (refusal.isPresent())

@@ -19,6 +19,10 @@ record Route(String fields)
 
     static Route backTo(final Message request)
     {
+        if (SessionFields.hasOnlyUsualHeader(request))
+        {
+            return NONE;
+        }
         String fields = "";
         for (int i = 0; i < ASKED.length; i++)
         {

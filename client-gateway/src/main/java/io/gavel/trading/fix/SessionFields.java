@@ -1,5 +1,6 @@
 package io.gavel.trading.fix;
 
+import quickfix.Field;
 import quickfix.FieldException;
 import quickfix.FieldMap;
 import quickfix.Message;
@@ -8,8 +9,10 @@ import quickfix.field.EncryptMethod;
 import quickfix.field.SessionRejectReason;
 import quickfix.field.TargetCompID;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Refuses the fields of a header, a trailer or a Logon that ask for what the gateway does not do. */
 final class SessionFields
@@ -18,6 +21,8 @@ final class SessionFields
     private static final String USE_TLS = "use TLS in its place";
     private static final String ASK_OPERATOR = "ask the operator for a new password";
     private static final String STANDARD_ONLY = "only the standard's messages are served";
+    private static final BitSet USUAL_HEADER =
+        IntStream.of(8, 9, 34, 35, 49, 52, 56).collect(BitSet::new, BitSet::set, BitSet::or);
     private static final List<Rule> HEADER = List.of(
         new Rule(90, NO_VALUE, USE_TLS), new Rule(91, NO_VALUE, USE_TLS),
         new Rule(212, NO_VALUE, "leave it out"), new Rule(213, NO_VALUE, "leave it out"),
@@ -38,9 +43,26 @@ final class SessionFields
     {
     }
 
+    /** True of most messages. It spares the search for each optional field. */
+    static boolean hasOnlyUsualHeader(final Message message)
+    {
+        for (final Field<?> field : message.getHeader())
+        {
+            if (field.getTag() < 0 || !USUAL_HEADER.get(field.getTag()))
+            {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Why a message can't be taken; empty where it can. */
     static Optional<FieldException> refusal(final Message message)
     {
+        if (hasOnlyUsualHeader(message) && !message.isSetField(EncryptMethod.FIELD))
+        {
+            return refusal(message.getTrailer(), TRAILER);
+        }
         final FieldMap header = message.getHeader();
         final Rule destination = new Rule(DeliverToCompID.FIELD,
             header.getOptionalString(TargetCompID.FIELD).orElse(NO_VALUE), "the venue passes nothing on");

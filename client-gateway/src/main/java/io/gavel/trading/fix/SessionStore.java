@@ -205,7 +205,8 @@ final class SessionStore implements MessageStore, AutoCloseable
 
     private void write(final char kind, final long number, final String text)
     {
-        record.writeByte(kind).writeLong(number).writeInt(text.length()).writeCharSequence(text, ISO_8859_1);
+        final byte[] bytes = text.getBytes(ISO_8859_1);
+        record.writeByte(kind).writeLong(number).writeInt(bytes.length).writeBytes(bytes);
     }
 
     /** False after a boot of the machine, as its last changes may not have reached the disk. */

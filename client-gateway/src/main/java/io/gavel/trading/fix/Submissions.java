@@ -2,6 +2,7 @@ package io.gavel.trading.fix;
 
 import io.gavel.client.BackPressureException;
 import io.gavel.client.ExecutionReport;
+import io.gavel.client.GavelClient;
 import io.gavel.client.OutOfReachException;
 import quickfix.field.MsgType;
 
@@ -31,12 +32,14 @@ final class Submissions
     private static final long SUBMIT_NS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final Semaphore sharedCommands;
+    private final Predicate<Request> mayWait;
     private final AtomicInteger commands = new AtomicInteger();
     private final Deque<Request> waiting = new ArrayDeque<>();
     private final Queue<Submitted> submitted = new ArrayDeque<>();
     // They hold up nothing.
     private final List<Parked> parked = new ArrayList<>();
     private int inDoubt;
+    private boolean hasRoom;
     // A mass request that is unanswered. Nothing passes it, so that it means the same orders if it is repeated.
     private Request barrier;
 
@@ -54,9 +57,13 @@ final class Submissions
         }
     }
 
-    /** All sessions take their further commands from {@code sharedCommands}. */
-    Submissions(final Semaphore sharedCommands)
+    /**
+     * @param sharedCommands from which all sessions take their further commands.
+     * @param mayWait        true for a request that may need a look-up before it is sent.
+     */
+    Submissions(final Semaphore sharedCommands, final Predicate<Request> mayWait)
     {
+        this.mayWait = mayWait;
         this.sharedCommands = sharedCommands;
     }
 
@@ -78,14 +85,27 @@ final class Submissions
             }
         }
         final long endNs = System.nanoTime() + SUBMIT_NS_MAX;
-        while (barrier == null && !waiting.isEmpty())
+        hasRoom = true;
+        while (hasRoom && hasNext() && System.nanoTime() - endNs < 0)
         {
-            if (System.nanoTime() - endNs > 0 || !submitNext(entry))
-            {
-                return false;
-            }
+            GavelClient.together(() -> submitSome(entry));
         }
-        return true;
+        return !hasNext();
+    }
+
+    private boolean hasNext()
+    {
+        return barrier == null && !waiting.isEmpty();
+    }
+
+    /** It ends before a request that may wait for the answers to those before it. */
+    private void submitSome(final Function<Request, Submitted> entry)
+    {
+        do
+        {
+            hasRoom = submitNext(entry);
+        }
+        while (hasRoom && hasNext() && !mayWait.test(waiting.element()));
     }
 
     private boolean submitNext(final Function<Request, Submitted> entry)

@@ -238,6 +238,12 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
         isEnded = true;
     }
 
+    /** Whether the broker has hung up, though his last messages may be unread. */
+    boolean isAbandoned()
+    {
+        return isInactive;
+    }
+
     boolean isEnded()
     {
         return isEnded;

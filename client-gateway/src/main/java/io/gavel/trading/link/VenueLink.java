@@ -208,6 +208,12 @@ public final class VenueLink
         return embedded == null ? CompletableFuture.completedFuture(answer) : embedded.onAnswer(answer);
     }
 
+    /** Whether the gateway has a session with the leader of the first shard. */
+    public boolean isConnected()
+    {
+        return client.shards().isConnected(0);
+    }
+
     public FixSessionDesk fixSessions()
     {
         return client.fixSessions();

@@ -6,9 +6,7 @@ import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.MassCancel;
-import io.gavel.client.NewOrder;
 import io.gavel.client.ReplaceOrder;
-import io.gavel.client.Report;
 import io.gavel.client.query.Futures;
 import io.gavel.schema.Liquidity;
 import io.gavel.schema.RejectReason;
@@ -459,42 +457,5 @@ public final class Trading
         // To start the timer is never too late. Its renewals hold up no read.
         return (timeout.isZero() ? link.send(participantId, deadline(), trader -> trader.deadMansTimer(timeout)) :
             link.onBehalfOf(participantId).deadMansTimer(timeout)).thenApply(answer -> accepted(answer).resultId());
-    }
-
-    /**
-     * Sends an order during the call, and gives the venue's answer as it is. This and the other methods of its name
-     * are for a dialect that keeps its commands in order, and finds the first answer to a duplicate itself.
-     *
-     * @param deadline by this machine's clock; null for none.
-     */
-    public CompletableFuture<? extends Report> send(
-        final int participantId, final NewOrder order, final Instant deadline)
-    {
-        return link.send(participantId, deadline, trader -> trader.placeOrder(order)).thenCompose(link::delivered);
-    }
-
-    public CompletableFuture<? extends Report> send(
-        final int participantId, final ReplaceOrder replace, final Instant deadline)
-    {
-        return link.send(participantId, deadline, trader -> trader.replaceOrder(replace))
-            .thenCompose(link::delivered);
-    }
-
-    public CompletableFuture<? extends Report> send(
-        final int participantId, final CancelOrder cancel, final Instant deadline)
-    {
-        return link.send(participantId, deadline, trader -> trader.cancelOrder(cancel)).thenCompose(link::delivered);
-    }
-
-    public CompletableFuture<? extends Report> send(
-        final int participantId, final OrderId toCancel, final Instant deadline)
-    {
-        return link.send(participantId, deadline, toCancel::cancelBy).thenCompose(link::delivered);
-    }
-
-    public CompletableFuture<? extends Report> send(
-        final int participantId, final MassCancel cancel, final Instant deadline)
-    {
-        return link.send(participantId, deadline, trader -> trader.massCancel(cancel)).thenCompose(link::delivered);
     }
 }
