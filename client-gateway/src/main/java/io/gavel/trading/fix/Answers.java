@@ -141,7 +141,8 @@ final class Answers
         }
         return remembered(request, refusal.eventSeq()).thenCompose(order ->
         {
-            final boolean isBelied = order != null && order.order().isOpen() && refusal.reason() == RejectReason.UNKNOWN_ORDER;
+            final boolean isBelied =
+                order != null && order.order().isOpen() && refusal.reason() == RejectReason.UNKNOWN_ORDER;
             return order != null && !isBelied ?
                 completedFuture(new Outcome(order, reports.refused(request, refusal, order))) :
                 trading.idHolders().update().thenCompose(
@@ -242,8 +243,8 @@ final class Answers
         if (verdict != null)
         {
             final Refusal refusal = new Refusal(verdict.reason(), verdict.eventSeq());
-            return Optional.of(lookups.stall().isPresent() ? new Outcome(null, reports.refused(request, refusal, null)) :
-                await(tell(request, refusal, afterSeq)));
+            return Optional.of(lookups.stall().isPresent() ?
+                new Outcome(null, reports.refused(request, refusal, null)) : await(tell(request, refusal, afterSeq)));
         }
         if (!isPastMissing && !journal.logged().mayHaveForgotten(request.seqNum()))
         {
@@ -350,7 +351,7 @@ final class Answers
         return await(read(reader -> request.target().findIn(reader, participantId)));
     }
 
-    /** The order that a replace names. It waits where that is not known, so that no later command passes the replace. */
+    /** The order that a replace names. It waits for one that is not known, so that no command passes it. */
     Attributed toReplace(final Request request)
     {
         final Attributed heard = known.namedBy(request);
@@ -411,8 +412,11 @@ final class Answers
     {
         final Predicate<OrderRecord> isDescribed = request.description();
         final var absence = lookups.absence(request.text(Symbol.FIELD));
-        final Function<Attributed, Outcome> answer = newest -> status(request,
-            Optional.ofNullable(newest).map(Attributed::order).or(absence).filter(isDescribed).isPresent() ? newest : null);
+        final Function<Attributed, Outcome> answer = newest ->
+        {
+            final Optional<OrderRecord> order = Optional.ofNullable(newest).map(Attributed::order).or(absence);
+            return status(request, order.filter(isDescribed).isPresent() ? newest : null);
+        };
         return remembered(request, 0).thenCompose(order -> order != null ? completedFuture(answer.apply(order)) :
             ask(request, reader -> answer.apply(newest(reader, request))));
     }
@@ -441,7 +445,8 @@ final class Answers
         final ShortSale mark = Mapping.SHORT_SALE.find(request.message());
         final RecordsQuery query = new RecordsQuery(participantId, request.accountId()).open(true).oldestFirst()
             .instrument(instrumentId).side(request.side()).limit(RecordsQuery.LIMIT_MAX);
-        return reader -> pages(reader, query).filter(each -> mark == null || mark == each.parties().shortSale()).toList();
+        return reader ->
+            pages(reader, query).filter(each -> mark == null || mark == each.parties().shortSale()).toList();
     }
 
     private static Stream<Attributed> pages(final RecordsReader reader, final RecordsQuery query)

@@ -60,6 +60,7 @@ final class BrokerSession extends ApplicationAdapter implements Desk
     private final OwnerWatch owner;
     private final Definitions definitions;
     private final int logonSeqNum;
+    private final boolean isResetAsked;
     private SessionJournal journal;
     private SessionWatch watch;
     private OrderFlow orders;
@@ -80,6 +81,7 @@ final class BrokerSession extends ApplicationAdapter implements Desk
         this.link = link;
         proof = shared.logons.check(link.definition(), link.transport().address(), logon);
         logonSeqNum = (int)Math.min(Integer.MAX_VALUE, Request.number(logon.getHeader(), MsgSeqNum.FIELD, 1));
+        isResetAsked = Link.asksForReset(logon);
         service = shared.service;
         definitions = shared.definitions;
         commands = shared.commands;
@@ -96,11 +98,12 @@ final class BrokerSession extends ApplicationAdapter implements Desk
         final SessionStore store = link.store();
         final StoredFixSession stored = link.found().stored();
         SessionDefinition.expect(!owner.awaitIsLockedOut(), OwnerWatch.LOCKED_OUT);
-        final long signedMs = Math.max(store.get(Mark.SIGNED_MS),
-            stored == null ? 0 : new LoggedSession(definition, stored.journal()).get(Mark.SIGNED_MS));
+        final LoggedSession logged = new LoggedSession(definition, stored == null ? new byte[0] : stored.journal());
+        final long signedMs = Math.max(store.get(Mark.SIGNED_MS), logged.get(Mark.SIGNED_MS));
         SessionDefinition.expect(proof.signedMs() == 0 || proof.signedMs() > signedMs, "the signature was used before");
         // A gateway that was paused finds Logons of a broker who is at another one by now.
         SessionDefinition.expect(!link.transport().isAbandoned(), "the broker has hung up");
+        SessionDefinition.expect(!isStale(logged), "MsgSeqNum too low, and the session was last at another gateway");
         journal = new SessionJournal(service.link(), definition, store, link::wake);
         // A gateway that will refuse the Logon must not take the session from one that serves it.
         if (stored != null && service.lookups().serves(definition.participantId))
@@ -112,6 +115,20 @@ final class BrokerSession extends ApplicationAdapter implements Desk
         watch = new SessionWatch(definitions, service.subscriptions(), definition, journal);
         orders = new OrderFlow(link, service, journal, reports, commands);
         return this;
+    }
+
+    /** Whether the Logon is sure to fail, and so must not end the session's connection at another gateway. */
+    private boolean isStale(final LoggedSession logged)
+    {
+        if (logged.isBlank() || logged.cacheId == link.store().get(Mark.CACHE_ID))
+        {
+            return false;
+        }
+        final boolean mayBeginAnew = isResetAsked ||
+            link.beginsAnew(logged.get(Mark.RESET_MS), logged.get(Mark.SESSION_ID_HASH));
+        LinkLoop.await(service.link().self());
+        final boolean isRestored = logged.newest().epoch() < service.subscriptions().epochs().current();
+        return !mayBeginAnew && !isRestored && logonSeqNum <= logged.newest().answeredSeqNum();
     }
 
     @Override

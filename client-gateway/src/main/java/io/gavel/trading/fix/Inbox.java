@@ -56,7 +56,8 @@ final class Inbox
         {
             held.add(text);
             heldBytes += text.length();
-            final String first = text.contains("\00135=2\001") ? MessageUtils.getStringField(text, BeginSeqNo.FIELD) : null;
+            final String first =
+                text.contains("\00135=2\001") ? MessageUtils.getStringField(text, BeginSeqNo.FIELD) : null;
             if (first != null && first.matches("\\d{1,9}"))
             {
                 return OptionalInt.of(Math.max(1, Integer.parseInt(first)));

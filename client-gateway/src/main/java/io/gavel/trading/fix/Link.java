@@ -70,6 +70,8 @@ final class Link extends ApplicationAdapter
     private static final int MESSAGES_PER_CYCLE = 256;
     // An engine asks for what it lacks as soon as it has the Logon.
     private static final long GAP_NS_MAX = TimeUnit.SECONDS.toNanos(5);
+    // After the link itself was silent, the broker has so long before the engine judges his silence.
+    private static final long ANSWER_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int PUBLISHED_MAX = 10_000;
     private static final int PUBLISHED_ENTRIES_MAX = 100_000;
     private static final int MAX_MESSAGE_SIZE_MIN = 1_024;
@@ -97,6 +99,8 @@ final class Link extends ApplicationAdapter
     private SessionDefinition definition;
     private Message logon;
     private long openedNs;
+    // When a cycle that had to wait long has ended.
+    private long heldUpNs = connectedNs - ANSWER_NS;
     private FixVersion version;
     private SessionStore store;
     private Session session;
@@ -213,6 +217,7 @@ final class Link extends ApplicationAdapter
             receive(first);
             // The Logon is answered before the first tick.
             cycles.takeTick();
+            heldUpNs = System.nanoTime() - openedNs > ANSWER_NS ? System.nanoTime() : heldUpNs;
             serve();
         }
         else if (transport.isEnded() || logoutText != null || isLate)
@@ -245,13 +250,12 @@ final class Link extends ApplicationAdapter
 
     private void open() throws IOException, ConfigError, FieldNotFound
     {
-        final SessionID id = new SessionID(version.beginString(), definition.venueCompId, definition.compId);
+        final SessionID id = id();
         store = new SessionStore(
             SessionStore.directory(settings.directory, definition), settings.clock, settings.retention);
         application = desk.open();
         openedNs = System.nanoTime();
-        if (isResetDue() || definition.isResetOnDisconnect ||
-            store.get(Mark.SESSION_ID_HASH) != id.toString().hashCode())
+        if (beginsAnew(store.get(Mark.RESET_MS), store.get(Mark.SESSION_ID_HASH)))
         {
             if (desk.awaitsGap())
             {
@@ -288,10 +292,7 @@ final class Link extends ApplicationAdapter
 
     private void serve() throws IOException
     {
-        if (cycles.takeTick())
-        {
-            onTick();
-        }
+        final long beginNs = System.nanoTime();
         if (session.isLoggedOn() && !session.isLogoutSent())
         {
             desk.beforeCommit();
@@ -305,9 +306,17 @@ final class Link extends ApplicationAdapter
         {
             wake();
         }
+        if (cycles.takeTick())
+        {
+            onTick(beginNs - heldUpNs < ANSWER_NS && logoutText == null);
+        }
         store.commit();
+        desk.beforeSending();
+        transport.flush();
         final boolean isDone = desk.afterCommit();
-        flush();
+        transport.awaitReader();
+        final long endNs = System.nanoTime();
+        heldUpNs = endNs - beginNs > ANSWER_NS ? endNs : heldUpNs;
         if (!session.isLoggedOn() || transport.isEnded())
         {
             disconnect();
@@ -318,14 +327,6 @@ final class Link extends ApplicationAdapter
             cycles.wakeAfter(RETRY_NS);
         }
         cycles.rest();
-    }
-
-    /** Commits, and sends what was held back until then. */
-    void flush() throws IOException
-    {
-        store.commit();
-        desk.beforeSending();
-        transport.flush();
     }
 
     private void disconnect() throws IOException
@@ -358,9 +359,9 @@ final class Link extends ApplicationAdapter
         }
     }
 
-    private void onTick() throws IOException
+    private void onTick(final boolean wasHeldUp) throws IOException
     {
-        if (isResetDue())
+        if (isResetDue(store.get(Mark.RESET_MS)))
         {
             logOut("daily reset: log on again with sequence number 1");
         }
@@ -368,7 +369,10 @@ final class Link extends ApplicationAdapter
         {
             session.logout(logoutText);
         }
-        session.next();
+        if (!wasHeldUp)
+        {
+            session.next();
+        }
         // The engine waits for the answer to a Logout as long as the broker keeps it talking.
         if (session.isLogoutSent() && ++logoutTicks > LOGOUT_TICKS_MAX)
         {
@@ -376,9 +380,25 @@ final class Link extends ApplicationAdapter
         }
     }
 
-    private boolean isResetDue()
+    private SessionID id()
     {
-        return store.get(Mark.RESET_MS) < definition.lastResetMs(settings.clock.millis());
+        return new SessionID(version.beginString(), definition.venueCompId, definition.compId);
+    }
+
+    private boolean isResetDue(final long resetMs)
+    {
+        return resetMs < definition.lastResetMs(settings.clock.millis());
+    }
+
+    /** Whether this logon resets the numbers unasked, of a session that has these {@link Mark}s. */
+    boolean beginsAnew(final long resetMs, final long sessionIdHash)
+    {
+        return isResetDue(resetMs) || definition.isResetOnDisconnect || sessionIdHash != id().toString().hashCode();
+    }
+
+    static boolean asksForReset(final Message logon)
+    {
+        return logon.getOptionalString(ResetSeqNumFlag.FIELD).filter("Y"::equals).isPresent();
     }
 
     /** Returns whether the next cycle has to go on at once. */
@@ -492,10 +512,9 @@ final class Link extends ApplicationAdapter
             throw new IncorrectTagValue(NewSeqNo.FIELD);
         }
         application.fromAdmin(message, id);
-        final boolean isReset = message.isSetField(ResetSeqNumFlag.FIELD) && message.getBoolean(ResetSeqNumFlag.FIELD);
-        if (MsgType.LOGON.equals(type) && desk.awaitsGap() && (isReset || missedSeqNum != 0))
+        if (MsgType.LOGON.equals(type) && desk.awaitsGap() && (asksForReset(message) || missedSeqNum != 0))
         {
-            desk.onGap(isReset ? 0 : missedSeqNum);
+            desk.onGap(asksForReset(message) ? 0 : missedSeqNum);
         }
         if (MsgType.RESEND_REQUEST.equals(type))
         {

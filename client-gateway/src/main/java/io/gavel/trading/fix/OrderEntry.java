@@ -92,12 +92,14 @@ final class OrderEntry
             final Optional<String> unsupported = fields.refusal(request.message());
             if (unsupported.isPresent())
             {
-                return answers.refuse(request, new Refusal(RejectReason.INVALID_ORD_TYPE, unsupported.get(), 0), afterSeq);
+                return answers.refuse(
+                    request, new Refusal(RejectReason.INVALID_ORD_TYPE, unsupported.get(), 0), afterSeq);
             }
             return switch (request.type())
             {
                 case MsgType.ORDER_STATUS_REQUEST -> answers.status(request);
-                case MsgType.ORDER_MASS_STATUS_REQUEST -> answers.massStatus(request, scope(request, MassStatusReqType.FIELD));
+                case MsgType.ORDER_MASS_STATUS_REQUEST ->
+                    answers.massStatus(request, scope(request, MassStatusReqType.FIELD));
                 default -> command(request, afterSeq);
             };
         }
@@ -297,7 +299,8 @@ final class OrderEntry
         }
         if (cause instanceof VersionMismatchException)
         {
-            return answers.refuse(request, new Refusal(RejectReason.UNSUPPORTED_VERSION, cause.getMessage(), 0), afterSeq);
+            return answers.refuse(
+                request, new Refusal(RejectReason.UNSUPPORTED_VERSION, cause.getMessage(), 0), afterSeq);
         }
         if (cause instanceof IllegalArgumentException || cause instanceof ArithmeticException)
         {

@@ -368,7 +368,8 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
     {
         if (!outcome.isByEvent())
         {
-            replied.add(new Replied(request, Math.max(acceptedSeq, outcome.eventSeq()), outcome, log(request, outcome)));
+            final long afterSeq = Math.max(acceptedSeq, outcome.eventSeq());
+            replied.add(new Replied(request, afterSeq, outcome, log(request, outcome)));
         }
         else if (!accept(request, outcome.eventSeq()))
         {

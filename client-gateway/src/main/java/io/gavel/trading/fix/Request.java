@@ -67,7 +67,8 @@ record Request(long id, Message message, String type, Route route, boolean isInD
     {
         try
         {
-            return new Request(id, FixVersion.of(MessageUtils.getStringField(text, BeginString.FIELD)).parse(text), true);
+            final FixVersion version = FixVersion.of(MessageUtils.getStringField(text, BeginString.FIELD));
+            return new Request(id, version.parse(text), true);
         }
         catch (final InvalidMessage e)
         {

@@ -52,7 +52,9 @@ record Resends(Link link, Desk desk, Route logonRoute, Clock clock)
                 {
                     next = resend(link.version().parse(text), next);
                 }
-                link.flush();
+                desk.beforeSending();
+                link.transport().flush();
+                link.transport().awaitReader();
             }
         }
         catch (final IOException | InvalidMessage e)

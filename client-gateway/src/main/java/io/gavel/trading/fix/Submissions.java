@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
- * A session's requests whose outcome is not known yet. Each <em>waits</em> for its turn, and is then <em>submitted</em>.
+ * A session's requests without an outcome. Each <em>waits</em> for its turn, and is then <em>submitted</em>.
  * If an outage hides its outcome, it is <em>parked</em>, and waits again afterwards. For the link's cycles.
  */
 final class Submissions

@@ -41,7 +41,8 @@ record Takeover(SessionStore store, LoggedSession logged, int epoch)
         LoggedSession.COPIED.forEach(mark -> store.set(mark, logged.get(mark)));
         store.set(Mark.SENT_SEQ_NUM, sentSeqNum + (logged.leaseEpoch < epoch ? SKIPPED_SEQ_NUMS : 0));
         // His Logon counts as the next message, unless its number is known to be used.
-        store.set(Mark.RECEIVED_SEQ_NUM, Math.max(logonSeqNum - 1, isRestored() ? 0 : logged.newest().answeredSeqNum()));
+        final int usedSeqNum = isRestored() ? 0 : logged.newest().answeredSeqNum();
+        store.set(Mark.RECEIVED_SEQ_NUM, Math.max(logonSeqNum - 1, usedSeqNum));
         // No log has this id, so a connection that ends now leaves the store untrusted.
         store.set(Mark.CACHE_ID, 0);
         logged.cacheId = newCacheId();

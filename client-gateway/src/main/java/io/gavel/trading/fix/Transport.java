@@ -188,22 +188,22 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
         return unsent.length() > UNSENT_BYTES_MAX;
     }
 
-    /** Waits for a reader that is behind, and fails where it does not read. */
-    void flush() throws IOException
+    void flush()
     {
         if (!unsent.isEmpty())
         {
             write(ByteBuffer.wrap(unsent.toString().getBytes(ISO_8859_1)));
             unsent.setLength(0);
-            if (isEnded || !channel.isWritable())
-            {
-                awaitWritten();
-            }
         }
     }
 
-    private void awaitWritten() throws IOException
+    /** Waits for a reader that is behind, and fails where it does not read. */
+    void awaitReader() throws IOException
     {
+        if (written.isDone() || !isEnded && channel.isWritable())
+        {
+            return;
+        }
         LinkLoop.leave();
         if (!written.awaitUninterruptibly(WRITE_SECONDS_MAX, TimeUnit.SECONDS))
         {

@@ -124,7 +124,8 @@ class TakeoverTest
             for (int i = 0; i < requests.size(); i++)
             {
                 final Message answer = broker.send(requests.get(i)).expect(answers.get(i));
-                again.add(answers.get(i) + "|97=Y" + answer.getOptionalString(ExecID.FIELD).map("|17="::concat).orElse(""));
+                final String execId = answer.getOptionalString(ExecID.FIELD).map("|17="::concat).orElse("");
+                again.add(answers.get(i) + "|97=Y" + execId);
             }
             leave(broker);
             // The venue would take the large order now, and the broker has lost all answers.
@@ -185,11 +186,18 @@ class TakeoverTest
         {
             former.write(RawConnection.frame("8=FIX.4.4|35=A|34=1" + logon));
             assertEquals("1", former.read().get(34));
-            later.write(RawConnection.frame("8=FIX.4.4|35=A|34=2" + logon));
+            try (RawConnection stale = new RawConnection(port(1)))
+            {
+                stale.write(RawConnection.frame("8=FIX.4.4|35=A|34=1" + logon));
+                assertEquals(Map.of(), stale.read());
+            }
+            former.write(RawConnection.frame("8=FIX.4.4|35=1|34=2" + header + "112=still there|"));
+            assertEquals("still there", former.read().get(112));
+            later.write(RawConnection.frame("8=FIX.4.4|35=A|34=3" + logon));
             assertTrue(Integer.parseInt(later.read().get(34)) > 10_000);
 
             former.write(RawConnection.frame(
-                "8=FIX.4.4|35=D|34=2" + header + "11=late|38=1|40=2|44=99|54=1|55=AAPL|60=<TIME>|"));
+                "8=FIX.4.4|35=D|34=3" + header + "11=late|38=1|40=2|44=99|54=1|55=AAPL|60=<TIME>|"));
             assertEquals(Map.of(), former.read());
             assertEquals(List.of(), trader.sdk().openOrders(0).join());
         }

@@ -75,7 +75,7 @@ public final class BackupCommand extends ServerCommand
     private Path config;
 
     @Option(names = "--folder", paramLabel = "DIR", description = "A machine's folder of ./gavel init --backup. Its " +
-        "configuration, secrets, ledger, console and FIX sessions are copied too, sealed to its backup.pub.")
+        "configuration, secrets, ledger and console are copied too, sealed to its backup.pub.")
     private Path folder;
 
     @Option(names = "--host", paramLabel = "ADDRESS",

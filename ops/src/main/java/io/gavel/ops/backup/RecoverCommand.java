@@ -35,7 +35,7 @@ import java.util.stream.Stream;
         "The venue must have been set up with ./gavel init --backup, and you need the backup.key that init wrote. If",
         "the venue ran on one machine, its nodes' data is restored too, and it stays closed until ./gavel open. If",
         "--to is a folder that ./gavel members has written for a new host, it gets only the old host's reporter",
-        "database, console data and FIX sessions."})
+        "database and console data."})
 public final class RecoverCommand extends GavelCommand
 {
     private static final String REHEARSAL_NOTE = "last-rehearsal";

@@ -115,7 +115,7 @@ public final class ClientGatewayServeCommand extends ServerCommand
     private Integer fixPort;
 
     @Option(names = "--fix-dir", paramLabel = "DIR",
-        description = "Directory of the FIX sessions, which gateways may share (default: fix in --data).")
+        description = "Directory of the messages that it has sent by FIX (default: fix in --data).")
     private Path fixDirectory;
 
     @Option(names = "--fix-days", paramLabel = "N", description = "Days that a FIX session can have a message " +

@@ -22,7 +22,7 @@ record FolderStore(Kind kind, String name, Path directory)
     {
         /** The audit trail, the second factors, and the people who may log on while the venue is away. */
         CONSOLE(FolderProcess.CONSOLE, "--data", "console", "[^/]+\\.(db|json)"),
-        /** A store's journal has only its last second, and is left out. */
+        /** The sessions of earlier releases, until the venue has them. A store's journal is left out. */
         FIX(FolderProcess.CLIENT_GATEWAY, "--fix-dir", "fix", "sessions/[^/]+(?<!\\.tmp)|stores/[^/]+/[^/]+\\.db"),
         /** The ids that clients gave their orders, and that no event has. */
         GIVEN_IDS(FolderProcess.CLIENT_GATEWAY, "--data", "given-ids", GivenIds.FILE_NAME),
