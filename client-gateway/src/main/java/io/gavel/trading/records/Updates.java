@@ -332,6 +332,8 @@ public final class Updates implements AutoCloseable
     private final class Tailer implements Agent, LiveFeed.Follower
     {
         private long advancedNs = System.nanoTime();
+        // Whether the next event has its place already, and has yet to come from a further shard.
+        private boolean awaitsShard;
 
         @Override
         public int doWork()
@@ -340,8 +342,9 @@ public final class Updates implements AutoCloseable
             if (!waiters.isEmpty())
             {
                 final long nowNs = System.nanoTime();
-                final boolean isStalled = nowNs - advancedNs > Records.STALL_NS && records.stall().isPresent();
                 final Tail now = tail;
+                final boolean standsStill = null == now || awaitsShard && nowNs - advancedNs > Records.STALL_NS;
+                final boolean isStalled = standsStill && records.stall().isPresent();
                 waiters.removeIf(each -> release(each, now, isStalled || nowNs - each.untilNs > 0));
             }
             subscribers.admit();
@@ -353,7 +356,14 @@ public final class Updates implements AutoCloseable
         {
             keyChanges.forEach(onKeysChanged::accept);
             seenIds.onGap();
+            awaitsShard = awaitsShard(place);
             jumpTo(place.epoch(), place.eventSeq());
+        }
+
+        private static boolean awaitsShard(final Checkpoint place)
+        {
+            return null != place.merged() &&
+                place.merged().parts().stream().anyMatch(part -> part.place().eventSeq() < part.coveredSeq());
         }
 
         private void jumpTo(final int epoch, final long eventSeq)
@@ -400,6 +410,7 @@ public final class Updates implements AutoCloseable
         public void onReached(final Checkpoint place, final long sharedSeq)
         {
             final Tail before = tail;
+            awaitsShard = awaitsShard(place);
             if (place.epoch() != before.epoch)
             {
                 onKeysChanged.accept(ANYBODY);
