@@ -5,6 +5,7 @@ import io.gavel.client.NewOrder;
 import io.gavel.database.Sql;
 import io.gavel.schema.Side;
 import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.GivenIds;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.records.RecordsQuery;
 import org.junit.jupiter.api.Tag;
@@ -68,6 +69,27 @@ class LockedRecordsTest extends TwoTradersOnANode
             assertEquals("PARTIALLY_FILLED", binance.get("status").asString());
             assertEquals(2, binance.get("fills").size());
             assertEquals("300", alpaca.get("limit_price").asString());
+        }
+    }
+
+    @Test
+    void shouldTakeALongIdWhileItsStoreIsLockedAndStoreItAfterwards() throws SQLException
+    {
+        final String id = "an id with spaces, which the venue has no room for";
+        final String order = ALPACA_BUY.replace("{", "{'client_order_id':'" + id + "',");
+        try (ClientGateway gateway = venue.launch(settings -> settings.directory = directory);
+            Connection holder = DriverManager.getConnection("jdbc:sqlite:" + directory.resolve(GivenIds.FILE_NAME)))
+        {
+            final DialectClient own = new DialectClient(gateway.url(), trader);
+            final GivenIds store = gateway.service().lookups().givenIds();
+            store.withLeg(0, "opens it").join();
+            Sql.execute(holder, "PRAGMA busy_timeout = 60000", "BEGIN IMMEDIATE");
+
+            assertEquals(id, ok(own.alpaca("POST", "orders", order)).get("client_order_id").asString());
+
+            Sql.execute(holder, "ROLLBACK");
+            store.withLeg(0, "comes behind the commit").join();
+            assertEquals(1, Sql.on(holder).number("SELECT COUNT(*) FROM given_ids WHERE first_id = ?", id));
         }
     }
 

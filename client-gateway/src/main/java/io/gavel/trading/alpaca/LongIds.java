@@ -70,7 +70,7 @@ final class LongIds
             FIELD + " has the form that the venue gives long ids: take one without ~");
         final String alias = clOrdId(id);
         return HASHED.matcher(alias).matches() ?
-            caller.lookups().keep(new GivenIds.Entry(key(caller, alias), id, null)) : completedFuture(null);
+            caller.lookups().keepAlias(new GivenIds.Entry(key(caller, alias), id, null)) : completedFuture(null);
     }
 
     /** Puts the ids in the place of their aliases, in a JSON document or a list of them. */

@@ -1,6 +1,7 @@
 package io.gavel.trading.binance;
 
 import io.gavel.client.ExecutionReport;
+import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdType;
 import io.gavel.trading.records.GivenIds;
 
@@ -16,7 +17,13 @@ record LegIds(String limit, String stop)
     static boolean mayBelongTo(final ExecutionReport report)
     {
         final OrdType type = report.ordType();
-        return OrdType.ONE_CANCELS_OTHER == type || OrdType.STOP == type || OrdType.STOP_LIMIT == type;
+        final boolean isStop = OrdType.STOP == type || OrdType.STOP_LIMIT == type;
+        return OrdType.ONE_CANCELS_OTHER == type || isStop && mayBeTriggered(report);
+    }
+
+    private static boolean mayBeTriggered(final ExecutionReport report)
+    {
+        return ExecType.NEW != report.execType() || report.isReconstructed();
     }
 
     GivenIds.Entry entry(final GivenIds.Key key)

@@ -1,5 +1,6 @@
 package io.gavel.trading.records;
 
+import io.gavel.cache.RecentMap;
 import io.gavel.database.Database;
 import io.gavel.database.Migration;
 import io.gavel.database.Schema;
@@ -35,7 +36,8 @@ public final class GivenIds implements AutoCloseable
     public static final String FILE_NAME = "given-ids.db";
 
     private static final System.Logger LOGGER = System.getLogger(GivenIds.class.getName());
-    private static final int WAITING_MAX = 4_096;
+    private static final int WAITING_MAX = 16_384;
+    private static final long COMMIT_WAIT_MS = 50;
     private static final int HOLDERS_MAX = 16;
     private static final int ADDED_PER_TRIM = 32;
     private static final long CHECK_INTERVAL_MS = TimeUnit.DAYS.toMillis(1);
@@ -53,6 +55,10 @@ public final class GivenIds implements AutoCloseable
 
     private final Schema schema;
     private final AtomicInteger added = new AtomicInteger();
+    // The newest entries that can't change, so that their orders' answers need no database.
+    private final Map<Key, Entry> recent = RecentMap.of(WAITING_MAX);
+    // How many of their commits have taken too long, and are still under way.
+    private final AtomicInteger lateCommits = new AtomicInteger();
     private final ExecutorService thread = new ThreadPoolExecutor(
         1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING_MAX), Threads.daemons("given-ids"));
     private volatile Connection connection;
@@ -94,18 +100,43 @@ public final class GivenIds implements AutoCloseable
         });
     }
 
+    /**
+     * Adds an entry that follows from its key, as a long id does from its alias. While the disk hangs, it does not wait
+     * for the commit: this gateway knows the entry meanwhile, and a crash loses it.
+     */
+    public CompletableFuture<Void> addAlias(final Entry entry, final long nowMs)
+    {
+        recent.put(entry.key, entry);
+        final CompletableFuture<Void> committed = add(entry, nowMs);
+        if (lateCommits.get() > 0 && !committed.isDone())
+        {
+            // The commit logs its own failure.
+            return completedFuture(null);
+        }
+        return committed.copy().completeOnTimeout(null, COMMIT_WAIT_MS, TimeUnit.MILLISECONDS).thenRun(() ->
+        {
+            if (!committed.isDone())
+            {
+                lateCommits.incrementAndGet();
+                committed.whenComplete((done, failure) -> lateCommits.decrementAndGet());
+            }
+        });
+    }
+
     public CompletableFuture<Void> remove(final Key key)
     {
         return write(sql -> delete(sql, key));
     }
 
-    /** The entries of those keys that have one. Without keys, it is complete at once. */
+    /** The entries of those keys that have one. Without keys, or with recent aliases, it is complete at once. */
     public CompletableFuture<Map<Key, Entry>> of(final List<Key> keys)
     {
-        return keys.isEmpty() ? completedFuture(Map.of()) : run(sql ->
+        final Map<Key, Entry> found = new HashMap<>();
+        keys.forEach(key -> found.compute(key, (same, before) -> recent.get(key)));
+        final List<Key> others = keys.stream().filter(key -> !found.containsKey(key)).toList();
+        return others.isEmpty() ? completedFuture(found) : run(sql ->
         {
-            final Map<Key, Entry> found = new HashMap<>();
-            for (final Key key : keys)
+            for (final Key key : others)
             {
                 sql.first(GivenIds::entry, SELECT + BY_NAME + " AND order_id IN (0, ?) ORDER BY order_id DESC",
                     key.participantId, key.clOrdId, key.orderId).ifPresent(entry -> found.put(key, entry));
@@ -138,6 +169,7 @@ public final class GivenIds implements AutoCloseable
             SELECT + " WHERE checked_ms < ? ORDER BY checked_ms LIMIT " + 2 * ADDED_PER_TRIM, dueMs))
             .thenCompose(due -> gone.apply(due).thenCompose(ended -> write(sql ->
             {
+                ended.forEach(recent::remove);
                 // An entry that was added anew in the meantime stays.
                 sql.updateEach("DELETE FROM given_ids" + BY_KEY + " AND checked_ms < ?", ended,
                     key -> new Object[] {key.participantId, key.clOrdId, key.orderId, dueMs});

@@ -302,10 +302,22 @@ public final class Lookups
     /** Keeps a client's ids for as long as the records have their order, and for a day at least. */
     public CompletableFuture<Void> keep(final GivenIds.Entry entry)
     {
+        return givenIds().add(entry, trimGivenIds());
+    }
+
+    /** The same as {@link GivenIds#addAlias} does it. */
+    public CompletableFuture<Void> keepAlias(final GivenIds.Entry entry)
+    {
+        return givenIds().addAlias(entry, trimGivenIds());
+    }
+
+    /** Gives the time, in milliseconds since 1970. */
+    private long trimGivenIds()
+    {
         final long nowMs = link.clock().millis();
         givenIds().trim(nowMs, keys -> keys.isEmpty() ? completedFuture(keys) :
             read(reader -> keys.stream().filter(key -> key.orderIn(reader).isEmpty()).toList()));
-        return givenIds().add(entry, nowMs);
+        return nowMs;
     }
 
     /** Whether this gateway records a participant. It can answer nothing about the orders of others. */
