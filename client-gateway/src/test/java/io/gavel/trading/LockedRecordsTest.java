@@ -104,7 +104,8 @@ class LockedRecordsTest extends TwoTradersOnANode
     @Timeout(900)
     void shouldTakeMoreThanABatchThroughEachApi() throws Exception
     {
-        tradeWhileLocked(0, BATCH_ROWS / 2);
+        // A round makes three rows or more through each API.
+        tradeWhileLocked(BATCH_ROWS + 2_500, Integer.getInteger("rounds", 7_000));
     }
 
     private void tradeWhileLocked(final int ordersOfOther, final int rounds) throws Exception
