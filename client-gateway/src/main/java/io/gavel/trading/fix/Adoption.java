@@ -51,10 +51,12 @@ final class Adoption implements Runnable
         }
         catch (final IOException | RuntimeException e)
         {
-            final boolean isLoggedOn = StoreLock.IN_USE.equals(e.getMessage());
-            SessionLog.LOGGER.log(hasWarned || isLoggedOn ? Level.DEBUG : Level.WARNING,
-                "FIX " + name + " is not copied into the venue yet: " + e.getMessage());
-            isDone = false;
+            if (!StoreLock.IN_USE.equals(e.getMessage()))
+            {
+                SessionLog.LOGGER.log(hasWarned ? Level.DEBUG : Level.WARNING,
+                    "FIX " + name + " is not copied into the venue yet: " + e.getMessage());
+                isDone = false;
+            }
         }
     }
 

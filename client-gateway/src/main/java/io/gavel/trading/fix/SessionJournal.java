@@ -1,5 +1,6 @@
 package io.gavel.trading.fix;
 
+import io.gavel.client.BackPressureException;
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.FixOrigin;
 import io.gavel.client.GavelClient;
@@ -36,6 +37,8 @@ final class SessionJournal
     private static final int LEASED_MIN = 10_000;
     private static final int LEASED_SAVES = 25;
     private static final int LEASED_FOR_LOGON = 10;
+    private static final int RETRY_MS = 10;
+    private static final int TRIES_MAX = 1_000;
 
     private final VenueLink venue;
     private final SessionDefinition definition;
@@ -212,7 +215,7 @@ final class SessionJournal
     /**
      * Begins a save where one is due. The store has no change that is not committed.
      *
-     * @return false where one has to wait for its budget.
+     * @return false where one has to wait for its budget, or for room.
      */
     boolean saveIfDue()
     {
@@ -228,13 +231,10 @@ final class SessionJournal
                 return false;
             }
             budgetNs = nowNs + Math.max(0, budgetNs - nowNs) + EARLY_SAVE_NS;
-            beginSave();
+            return beginSave();
         }
-        else if (nowNs - savedNs >= SAVE_NS && hasMoved() || isLeaseEnding())
-        {
-            beginSave();
-        }
-        return true;
+        final boolean isDue = nowNs - savedNs >= SAVE_NS && hasMoved() || isLeaseEnding();
+        return !isDue || beginSave();
     }
 
     private boolean isLeaseEnding()
@@ -250,18 +250,28 @@ final class SessionJournal
     /** Returns once no other gateway can use the numbers of the messages so far. The store is committed. */
     void awaitLease() throws IOException
     {
-        while (owner != 0 && (saved.resets != store.resets() || saved.leasedSeqNum < sentSeqNum()))
+        for (int tries = 0; owner != 0 && !isLeased(); tries++)
         {
-            if (saved == underWay)
+            if (tries == TRIES_MAX)
             {
-                beginSave();
+                throw new IOException("the session can't be saved, as the gateway has too many commands under way");
+            }
+            if (saved == underWay && !beginSave())
+            {
+                await(new CompletableFuture<>().completeOnTimeout(null, RETRY_MS, TimeUnit.MILLISECONDS));
             }
             await(saving.exceptionally(failure -> null));
             endSave();
         }
     }
 
-    private void beginSave()
+    private boolean isLeased()
+    {
+        return saved.resets == store.resets() && sentSeqNum() <= saved.leasedSeqNum;
+    }
+
+    /** False where the gateway has no room for a command. */
+    private boolean beginSave()
     {
         noteReset();
         addPlace();
@@ -271,10 +281,17 @@ final class SessionJournal
         logged.leasedSeqNum = Math.max(
             saved.resets == resets ? saved.leasedSeqNum : 0, Math.toIntExact(sentSeqNum() + leased));
         LoggedSession.COPIED.forEach(mark -> logged.marks.put(mark, store.get(mark)));
+        try
+        {
+            saving = venue.fixSessions().save(key, owner, logged.bytes());
+        }
+        catch (final BackPressureException e)
+        {
+            return false;
+        }
         underWay = new Saved(resets, verdicts, sentSeqNum(), store.answeredSeqNum(), logged.leasedSeqNum);
         savedNs = System.nanoTime();
         final boolean isAwaited = verdicts > saved.verdicts;
-        saving = venue.fixSessions().save(key, owner, logged.bytes());
         saving.whenComplete((done, failure) ->
         {
             if (isAwaited || failure != null)
@@ -282,6 +299,7 @@ final class SessionJournal
                 wake.run();
             }
         });
+        return true;
     }
 
     /** Fails where the save has. */
