@@ -82,7 +82,7 @@ final class Adoption implements Runnable
             if (new Takeover(store, logged, 0).isNewToLog() && (store.isWhole() || logged.isBlank()))
             {
                 final SessionJournal journal =
-                    new SessionJournal(definitions.venue(), found.definition(), store, () -> { });
+                    new SessionJournal(definitions.venue(), found.definition(), store, () -> {});
                 journal.take(stored);
                 journal.open(store.getNextTargetMsgSeqNum());
                 store.commit();

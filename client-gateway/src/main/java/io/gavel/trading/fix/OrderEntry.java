@@ -16,7 +16,6 @@ import io.gavel.client.TradingState;
 import io.gavel.client.UnknownSymbolException;
 import io.gavel.client.VersionMismatchException;
 import io.gavel.schema.RejectReason;
-import io.gavel.schema.Side;
 import io.gavel.trading.fix.Reports.Refusal;
 import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.records.Attributed;

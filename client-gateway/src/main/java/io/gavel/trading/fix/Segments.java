@@ -278,7 +278,7 @@ final class Segments implements AutoCloseable
         for (int i = files.size() - 2; i >= 0; i--)
         {
             final Path file = directory.resolve(files.get(i).name());
-            isIntact = isIntact && read(Unpooled.wrappedBuffer(Files.readAllBytes(file)), file, _ -> { });
+            isIntact = isIntact && read(Unpooled.wrappedBuffer(Files.readAllBytes(file)), file, _ -> {});
             if (!isIntact)
             {
                 olderBytes -= sizeOf(files.remove(i));

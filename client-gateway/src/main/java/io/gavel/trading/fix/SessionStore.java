@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
+import static io.gavel.trading.fix.SessionDefinition.expect;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
@@ -197,8 +198,7 @@ final class SessionStore implements MessageStore, AutoCloseable
                 case ANSWERED -> requests.remove(number);
                 case ORDER -> orders.put(number, text.isEmpty() ? Route.NONE : new Route(text));
                 case ORDER_ENDED -> orders.remove(number);
-                // Messages are read when they are asked for.
-                default -> { }
+                default -> expect(kind == MESSAGE, "the store has a change of the unknown kind " + kind);
             }
         }
     }
