@@ -83,11 +83,6 @@ final class Blotter
         return new Holdings(open, firstShares + standing.values().stream().mapToLong(Report::boughtLots).sum());
     }
 
-    synchronized long lastExecId()
-    {
-        return standing.lastKey();
-    }
-
     synchronized int restores()
     {
         return restores;

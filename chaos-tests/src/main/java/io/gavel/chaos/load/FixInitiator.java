@@ -191,6 +191,12 @@ public final class FixInitiator implements AutoCloseable
             () -> new IllegalStateException(logon.name + " can't log on; its last Logout: " + lastLogout));
     }
 
+    void awaitLogout() throws InterruptedException
+    {
+        new Patience(GatewayTrader.PATIENCE, GatewayTrader.RETRY_MS).await(() -> !session.isLoggedOn(),
+            () -> new IllegalStateException(logon.name + " stays logged on"));
+    }
+
     Numbers numbers()
     {
         return new Numbers(session.getExpectedSenderNum(), session.getExpectedTargetNum(), resendsOfAll.get());

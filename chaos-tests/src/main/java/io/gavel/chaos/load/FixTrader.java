@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /**
  * Places, replaces and cancels orders over FIX, several at a time, and now and then drops its connection. It never
@@ -41,6 +42,8 @@ public final class FixTrader extends GatewayTrader
     // The newest accepted request of each order that has none under way. The order may have been filled since.
     private final Deque<Sent> kept = new ConcurrentLinkedDeque<>();
     private final AtomicInteger answered = new AtomicInteger();
+    // What a reset has taken out of the engine's store.
+    private final List<Message> beforeReset = new ArrayList<>();
     private final FixInitiator initiator;
     private final boolean dropsConnections;
     private volatile long eventSeq;
@@ -138,11 +141,20 @@ public final class FixTrader extends GatewayTrader
     }
 
     @Override
-    void rest() throws InterruptedException
+    public void rest() throws InterruptedException
     {
         super.rest();
         // What has no answer by then is counted by the check of the journal.
         new Patience(STREAM_PATIENCE, RETRY_MS).await(unanswered::isEmpty);
+    }
+
+    /** At rest, while its gateway is down: logs on with a reset and its newest ExecID, and trades on. */
+    public void beginAnew() throws InterruptedException
+    {
+        initiator.awaitLogout();
+        beforeReset.addAll(initiator.stored());
+        initiator.resetAtNextLogon(eventSeq);
+        resume();
     }
 
     public FixInitiator.Numbers numbers()
@@ -155,8 +167,9 @@ public final class FixTrader extends GatewayTrader
     {
         new Patience(STREAM_PATIENCE, RETRY_MS).await(() -> eventSeq >= lastEventSeq);
         initiator.check();
-        return new FixJournal(
-            name, initiator.stored().stream().map(FixJournal.Request::of).toList(), List.copyOf(received));
+        return new FixJournal(name,
+            Stream.concat(beforeReset.stream(), initiator.stored().stream()).map(FixJournal.Request::of).toList(),
+            List.copyOf(received));
     }
 
     @Override

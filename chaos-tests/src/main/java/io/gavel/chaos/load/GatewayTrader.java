@@ -29,6 +29,7 @@ public abstract class GatewayTrader implements AutoCloseable
     private final int participantId;
     private FutureTask<Void> trading;
     private volatile boolean isTrading;
+    private volatile long pauseMs;
     volatile boolean usesShards;
     private volatile boolean mayMeetFullDisk;
 
@@ -103,8 +104,15 @@ public abstract class GatewayTrader implements AutoCloseable
         }
     }
 
-    void trade(final long pauseMs)
+    /** After a rest: trades at its former pace. */
+    void resume()
     {
+        trade(pauseMs);
+    }
+
+    void trade(final long newPauseMs)
+    {
+        pauseMs = newPauseMs;
         isTrading = true;
         trading = new FutureTask<>(() ->
         {

@@ -200,13 +200,6 @@ public final class RestoredClients implements AutoCloseable
         return reply.isOk();
     }
 
-    /** The gateway has lost its FIX sessions: adds the buyer's again, which logs on with its newest ExecID. */
-    public void beginAtBlankGateway(final LocalClientGateway gateway)
-    {
-        gateway.addFixSession(fixBuyer.name, fixBuyer.id, PASSWORD);
-        initiator.resetAtNextLogon(fixBuyer.blotter.lastExecId());
-    }
-
     /** Waits until each has been told of so many restores. */
     public void awaitRestores(final int count) throws Exception
     {

@@ -32,6 +32,7 @@ final class FixHostLoss
     private static final int ANSWERS = 40;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final long POLL_MS = 10;
+    private static final Duration END_PATIENCE = Duration.ofSeconds(5);
     private static final Duration TIMER_SLACK = Duration.ofSeconds(2);
 
     private final DrillStage stage;
@@ -52,7 +53,9 @@ final class FixHostLoss
             "Kills client gateways and deletes their files, freezes one, and kills the leader meanwhile. QuickFIX/J " +
             "clients go on at their second address.",
             BOUND_SECONDS, FixHostLoss::run)
-            .venuePerRound(() -> new VenueContext().withGateway(false).withClientGateway().withFix())
+            .venuePerRound(() -> new VenueContext().withGateway(false).withClientGateway().withFix()
+                // A node that warms up takes the processors from the takeovers that are timed.
+                .nodeProperty("gavel.warm.up", "0ms"))
             .clients(new Clients(0, 0, BROKER_RATE_MAX, Build.own()));
     }
 
@@ -134,9 +137,11 @@ final class FixHostLoss
         }
         lastFaultNs = System.nanoTime();
         stage.mended("SIGCONT of the gateway");
-        // After ten seconds of a pause its media driver is gone, and it ends.
         members.awaitAnswersOfEach(ANSWERS);
-        if (!gateway.isAlive())
+        // After ten seconds of a pause, Aeron ends the process.
+        final boolean hasEnded = new Patience(END_PATIENCE, POLL_MS).await(() -> !gateway.isAlive());
+        stage.result("the woken gateway " + (hasEnded ? "has ended, as its pause was too long" : "runs on"));
+        if (hasEnded)
         {
             restart(gateway, false);
         }

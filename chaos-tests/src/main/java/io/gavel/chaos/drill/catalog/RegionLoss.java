@@ -144,7 +144,6 @@ final class RegionLoss
         {
             IoUtil.delete(lost.toFile(), false);
         }
-        clients.beginAtBlankGateway(venue.clientGateway());
         venue.restartGateway();
         venue.clientGateway().restart();
         venue.clientGateway().awaitReady(GatewayTrader.PATIENCE);

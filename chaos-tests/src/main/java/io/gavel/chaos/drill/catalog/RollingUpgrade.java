@@ -6,6 +6,7 @@ import io.gavel.chaos.load.Clients;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.cli.Errors;
+import io.gavel.venue.Feature;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -84,7 +85,14 @@ public final class RollingUpgrade
 
         moveNodes(older);
         stage.checkVenue("old nodes, new gateways");
-        rollout.moveGateways(older);
+        if (Feature.FIX_SESSIONS.isIn(older.behaviourMax()))
+        {
+            rollout.moveGateways(older);
+        }
+        else
+        {
+            rollout.moveGatewaysWithReset(older);
+        }
         stage.checkVenue("old nodes, old gateways");
 
         rollout.moveGateways(newer);

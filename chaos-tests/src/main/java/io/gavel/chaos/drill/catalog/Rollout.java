@@ -143,6 +143,31 @@ final class Rollout
     /** Restarts the market data gateways, then the client gateway. */
     void moveGateways(final Build build) throws IOException, InterruptedException
     {
+        moveMarketGateways(build);
+        final List<Numbers> before = fixNumbers();
+        endClientGateway(build);
+        startClientGateway(build);
+        checkFixNumbers(before);
+    }
+
+    /** The same to a build that can't read the FIX sessions' files. As the manual says, the firms reset. */
+    void moveGatewaysWithReset(final Build build) throws IOException, InterruptedException
+    {
+        moveMarketGateways(build);
+        for (final FixTrader trader : fixTraders())
+        {
+            trader.rest();
+        }
+        endClientGateway(build);
+        for (final FixTrader trader : fixTraders())
+        {
+            trader.beginAnew();
+        }
+        startClientGateway(build);
+    }
+
+    private void moveMarketGateways(final Build build) throws IOException, InterruptedException
+    {
         for (final LocalVenue shard : venue.shards())
         {
             stage.fault("SIGTERM of " + GATEWAY + ", to get " + build.name());
@@ -157,11 +182,18 @@ final class Rollout
             stage.mended(GATEWAY + " is live");
             prove(shard, GATEWAY, shard.gatewayPid(), build);
         }
+    }
 
+    private void endClientGateway(final Build build) throws IOException, InterruptedException
+    {
         final LocalClientGateway gateway = venue.clientGateway();
-        final List<Numbers> before = fixNumbers();
         stage.fault("SIGTERM of " + CLIENT_GATEWAY + ", to get " + build.name());
         end(CLIENT_GATEWAY, gateway.pid(), gateway::isAlive);
+    }
+
+    private void startClientGateway(final Build build) throws IOException, InterruptedException
+    {
+        final LocalClientGateway gateway = venue.clientGateway();
         gateway.placement().build(build.classPath());
         gateway.restart();
         gateway.awaitReady(GatewayTrader.PATIENCE);
@@ -169,14 +201,17 @@ final class Rollout
         awaitEveryClient();
         stage.awaitNewAnswer();
         prove(venue, CLIENT_GATEWAY, gateway.pid(), build);
-        checkFixNumbers(before);
     }
 
-    /** Of each FIX session. */
+    private List<FixTrader> fixTraders()
+    {
+        return stage.load().gatewayTraders().stream().filter(FixTrader.class::isInstance).map(FixTrader.class::cast)
+            .toList();
+    }
+
     private List<Numbers> fixNumbers()
     {
-        return stage.load().gatewayTraders().stream().filter(FixTrader.class::isInstance)
-            .map(trader -> ((FixTrader)trader).numbers()).toList();
+        return fixTraders().stream().map(FixTrader::numbers).toList();
     }
 
     /** After each client has traded: the FIX sessions have gone on with their numbers. */
