@@ -11,8 +11,10 @@ import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.itch.receiver.ItchBooks;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.remote.NodeStatus;
+import io.gavel.ops.remote.Patience;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.watch.StateHash;
+import io.gavel.ops.watch.VenueStatus;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Members;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
@@ -37,6 +40,7 @@ import static io.gavel.chaos.check.Violations.Kind.UNRESOLVED;
 public final class VenueCheck implements AutoCloseable
 {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final long STILL_MS = 1_000;
 
     private final LocalVenue venue;
     private final TradingLoad load;
@@ -172,12 +176,28 @@ public final class VenueCheck implements AutoCloseable
             violations.add(UNRESOLVED, load.unanswered() + " commands have no answer " + TIMEOUT.toSeconds() +
                 " s after the brokers stopped sending");
         }
+        if (venue.hasClientGateway() && venue.clientGateway().hasFix())
+        {
+            awaitStill();
+        }
         while (shards.size() < load.shardCount())
         {
             shards.add(new Shard(shards.size()));
         }
         violations.check(shards.size() == 1 || FundsCheck.awaitRest(load.operator().shards(), TIMEOUT), UNRESOLVED,
             "a transfer, a copy or a move has not ended " + TIMEOUT.toSeconds() + " s after the load");
+    }
+
+    /** A gateway saves a FIX session a moment after its last message, and that is an event too. */
+    private void awaitStill() throws InterruptedException
+    {
+        final AtomicLong newest = new AtomicLong(-1);
+        new Patience(TIMEOUT, STILL_MS).await(() ->
+        {
+            final long eventSeq = VenueStatus.ask(venue.members(), null).answers().stream()
+                .mapToLong(NodeStatus::eventSeq).max().orElse(0);
+            return eventSeq == newest.getAndSet(eventSeq);
+        });
     }
 
     /** Compares the nodes of a shard, and carries its model on. Gives its state hash. */

@@ -32,8 +32,6 @@ public final class FixMember extends GatewayTrader
 
     private static final int UNANSWERED_MAX = 8;
     private static final int BURST = 20;
-    // The engine gives a silent gateway up after 2.4 times as long.
-    private static final int HEARTBEAT_SECONDS = 2;
     private static final int LOGON_SECONDS = 10;
 
     private final Terms terms;
@@ -76,7 +74,6 @@ public final class FixMember extends GatewayTrader
             new FixInitiator.Logon(gateways.getFirst().fixPort(), terms.beginString, name, PASSWORD), true, Map.of(
             Initiator.SETTING_SOCKET_CONNECT_HOST + 1, "127.0.0.1",
             Initiator.SETTING_SOCKET_CONNECT_PORT + 1, gateways.getLast().fixPort(),
-            Session.SETTING_HEARTBTINT, HEARTBEAT_SECONDS,
             Session.SETTING_LOGON_TIMEOUT, LOGON_SECONDS,
             FileLogFactory.SETTING_FILE_LOG_PATH, logs,
             FileLogFactory.SETTING_INCLUDE_MILLIS_IN_TIMESTAMP, "Y"), new Callbacks());
@@ -196,15 +193,10 @@ public final class FixMember extends GatewayTrader
         new Patience(STREAM_PATIENCE, RETRY_MS).await(() -> 0 == unanswered());
     }
 
-    /** At rest: gives the session time to bring the report of an ExecID. */
-    public void awaitReport(final long execId) throws InterruptedException
+    /** Gives its connection up, as its engine would after some missed heartbeats. */
+    public void disconnect()
     {
-        new Patience(STREAM_PATIENCE, RETRY_MS).await(() -> hasReached(execId));
-    }
-
-    private synchronized boolean hasReached(final long execId)
-    {
-        return newestExecId >= execId;
+        initiator.disconnect();
     }
 
     public synchronized MemberJournal journal()

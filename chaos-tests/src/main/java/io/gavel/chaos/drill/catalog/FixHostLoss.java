@@ -38,13 +38,16 @@ final class FixHostLoss
     private final DrillStage stage;
     private final FixMembers members;
     private final VenueOrders orders = new VenueOrders();
+    private final VenueOrders afterLeaving = new VenueOrders();
     private long lastFaultNs;
+    // The last event before the members leave.
+    private long lastSeq;
 
     private FixHostLoss(final DrillStage stage, final FixMembers members)
     {
         this.stage = stage;
         this.members = members;
-        stage.watchReports(orders::onReport);
+        stage.watchReports(report -> (report.eventSeq() <= lastSeq ? orders : afterLeaving).onReport(report));
     }
 
     static Drill drill()
@@ -75,8 +78,8 @@ final class FixHostLoss
             drill.restart(first, false);
             drill.kill(second, "second", stage.random().nextBoolean());
             drill.restart(second, true);
-            drill.checkMembers();
-            drill.checkCountdown();
+            drill.leave();
+            drill.check();
         }
     }
 
@@ -113,7 +116,7 @@ final class FixHostLoss
         stage.mended("started the gateway" + (isBlank ? " without any file" : " with its old files"));
     }
 
-    /** It wakes with requests in its sockets, and with Logons that their senders have given up. */
+    /** It wakes with requests of sessions that it has lost, and with a Logon of one that has waited for it. */
     private void freeze(final LocalClientGateway gateway) throws Exception
     {
         final int leader = stage.awaitLeader();
@@ -127,9 +130,11 @@ final class FixHostLoss
         {
             members.burst();
             killLeader(leader);
+            // Missed heartbeats would take so long that the gateway ends as soon as it wakes.
+            final long cutNs = System.nanoTime();
+            members.all().forEach(FixMember::disconnect);
             stage.awaitLeader();
-            final long electedNs = System.nanoTime();
-            timeReturn("freeze", leaving, electedNs, electedNs);
+            timeReturn("freeze", leaving, cutNs, System.nanoTime());
         }
         finally
         {
@@ -185,36 +190,42 @@ final class FixHostLoss
             Duration.ofNanos(slowestNs));
     }
 
-    private void checkMembers() throws Exception
+    /** A session that is logged on keeps making events, and the venue is checked at rest. */
+    private void leave() throws InterruptedException
     {
         members.awaitAnswersOfEach(ANSWERS);
-        // A countdown that a takeover has left running shows only at its end.
-        stage.sleepUntil(lastFaultNs + FixMembers.COUNTDOWN.plus(TIMER_SLACK).toNanos());
         members.rest();
+        stage.check(stage.load().rest(PATIENCE), "the brokers did not come to rest");
+        // The last reports get as long as a takeover. A countdown that one has left running shows only at its end.
+        stage.sleepUntil(System.nanoTime() + TimeUnit.SECONDS.toNanos(BOUND_SECONDS));
+        awaitCountdown(lastFaultNs);
+        lastSeq = stage.status(stage.awaitLeader()).eventSeq();
+        members.close();
+        stage.progress("the members have left");
+        awaitCountdown(System.nanoTime());
+    }
+
+    private void awaitCountdown(final long sinceNs) throws InterruptedException
+    {
+        stage.sleepUntil(sinceNs + FixMembers.COUNTDOWN.plus(TIMER_SLACK).toNanos());
+    }
+
+    private void check() throws Exception
+    {
         stage.restAndCheck();
         final Violations found = new Violations();
         for (final FixMember member : members.all())
         {
-            final List<VenueOrders.Event> owed = orders.owedTo(member.journal());
-            stage.check(!owed.isEmpty(), "the venue has no order of " + member.name());
-            member.awaitReport(owed.isEmpty() ? 0 : owed.getLast().change().execId());
             final MemberJournal journal = member.journal();
+            stage.check(!orders.owedTo(journal).isEmpty(), "the venue has no order of " + member.name());
             final int again = MemberCheck.check(journal, orders, found);
             stage.result(member.name() + " sent " + journal.requests().size() + " requests, and got " +
                 journal.heard().size() + " messages, of which " + again + " came again");
         }
         stage.count(found);
-    }
-
-    /** The countdown has to work still, or it would be no wonder that no takeover has cancelled anything. */
-    private void checkCountdown() throws Exception
-    {
-        final FixMember guarded = members.guarded();
-        guarded.close();
-        stage.progress(guarded.name() + " has left for good");
-        stage.sleepUntil(System.nanoTime() + FixMembers.COUNTDOWN.plus(TIMER_SLACK).toNanos());
-        stage.restAndCheck();
-        stage.check(orders.owedTo(guarded.journal()).stream().anyMatch(VenueOrders.Event::isForDisconnect),
+        // Otherwise it would be no wonder that no takeover has cancelled anything.
+        final MemberJournal guarded = members.guarded().journal();
+        stage.check(afterLeaving.owedTo(guarded).stream().anyMatch(VenueOrders.Event::isForDisconnect),
             "cancel on disconnect has not cancelled the orders of " + guarded.name());
     }
 }
