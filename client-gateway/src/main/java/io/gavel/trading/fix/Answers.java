@@ -141,13 +141,17 @@ final class Answers
         }
         return remembered(request, refusal.eventSeq()).thenCompose(order ->
         {
-            final boolean isBelied =
-                order != null && order.order().isOpen() && refusal.reason() == RejectReason.UNKNOWN_ORDER;
-            return order != null && !isBelied ?
+            return order != null && explains(order.order(), request, refusal) ?
                 completedFuture(new Outcome(order, reports.refused(request, refusal, order))) :
                 trading.idHolders().update().thenCompose(
                     updated -> ask(request, reader -> rejection(reader, request, refusal, true)));
         });
+    }
+
+    /** Only the records tell whether an order that has ended still holds its ClOrdID against a new one. */
+    private static boolean explains(final OrderRecord order, final Request request, final Refusal refusal)
+    {
+        return order.isOpen() ? refusal.reason() != RejectReason.UNKNOWN_ORDER : !request.is(MsgType.NEW_ORDER_SINGLE);
     }
 
     private CompletableFuture<Outcome> tellOfRepeat(

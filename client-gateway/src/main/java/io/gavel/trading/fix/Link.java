@@ -23,6 +23,7 @@ import quickfix.RejectLogon;
 import quickfix.Session;
 import quickfix.SessionID;
 import quickfix.SessionSettings;
+import quickfix.SystemTime;
 import quickfix.UnsupportedMessageType;
 import quickfix.field.ApplVerID;
 import quickfix.field.BeginSeqNo;
@@ -609,7 +610,8 @@ final class Link extends ApplicationAdapter
         logonRoute.address(message);
         if (session.isLoggedOn() && MessageWriter.writes(message))
         {
-            final String text = writer.write(message, store.getNextSenderMsgSeqNum(), Instant.now());
+            // By the engine's clock, as the session's other messages.
+            final String text = writer.write(message, store.getNextSenderMsgSeqNum(), SystemTime.getDate().toInstant());
             store.set(store.getNextSenderMsgSeqNum(), text);
             store.incrNextSenderMsgSeqNum();
             log.onOutgoing(text);

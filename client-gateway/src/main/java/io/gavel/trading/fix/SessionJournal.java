@@ -30,6 +30,7 @@ final class SessionJournal
     static final String TAKEN_OVER = "another connection has taken the session over";
 
     private static final long SAVE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long QUIET_SAVE_NS = TimeUnit.SECONDS.toNanos(2);
     // Saves that are needed sooner have a budget, as a flood of refused requests must not fill the log.
     private static final long EARLY_SAVE_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long EARLY_SAVES_AT_ONCE = 100;
@@ -59,10 +60,10 @@ final class SessionJournal
     private long savedNs = System.nanoTime();
     private long budgetNs = savedNs;
 
-    /** The counts are those of resets and verdicts since the logon. */
-    private record Saved(int resets, long verdicts, int sentSeqNum, int answeredSeqNum, int leasedSeqNum)
+    /** The counts are those of resets, verdicts and stored messages since the logon. */
+    private record Saved(int resets, long verdicts, long messages, int sentSeqNum, long reportedSeq, int leasedSeqNum)
     {
-        static final Saved NOTHING = new Saved(-1, 0, 0, 0, 0);
+        static final Saved NOTHING = new Saved(-1, 0, 0, 0, 0, 0);
     }
 
     /** {@code wake} is called when a save has ended. */
@@ -233,18 +234,17 @@ final class SessionJournal
             budgetNs = nowNs + Math.max(0, budgetNs - nowNs) + EARLY_SAVE_NS;
             return beginSave();
         }
-        final boolean isDue = nowNs - savedNs >= SAVE_NS && hasMoved() || isLeaseEnding();
+        // Heartbeats and market data are no reason, so a quiet venue's log stays quiet.
+        final boolean hasReported = store.messages() != saved.messages && nowNs - savedNs >= SAVE_NS;
+        final boolean hasPassedOver =
+            store.get(Mark.REPORTED_SEQ) != saved.reportedSeq && nowNs - savedNs >= QUIET_SAVE_NS;
+        final boolean isDue = hasReported || hasPassedOver || isLeaseEnding();
         return !isDue || beginSave();
     }
 
     private boolean isLeaseEnding()
     {
         return !awaitsGap() && saved.leasedSeqNum - sentSeqNum() < LEASED_MIN / 2;
-    }
-
-    private boolean hasMoved()
-    {
-        return sentSeqNum() != saved.sentSeqNum || store.answeredSeqNum() != saved.answeredSeqNum;
     }
 
     /** Returns once no other gateway can use the numbers of the messages so far. The store is committed. */
@@ -289,7 +289,8 @@ final class SessionJournal
         {
             return false;
         }
-        underWay = new Saved(resets, verdicts, sentSeqNum(), store.answeredSeqNum(), logged.leasedSeqNum);
+        underWay = new Saved(
+            resets, verdicts, store.messages(), sentSeqNum(), store.get(Mark.REPORTED_SEQ), logged.leasedSeqNum);
         savedNs = System.nanoTime();
         final boolean isAwaited = verdicts > saved.verdicts;
         saving.whenComplete((done, failure) ->
@@ -321,7 +322,7 @@ final class SessionJournal
     /** Saves where the session has ended, without waiting. The store is committed. */
     void onEnd()
     {
-        if (owner != 0 && hasMoved())
+        if (owner != 0 && sentSeqNum() != saved.sentSeqNum)
         {
             beginSave();
         }

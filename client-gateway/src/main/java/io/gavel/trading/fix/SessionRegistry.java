@@ -55,21 +55,6 @@ public final class SessionRegistry
         });
     }
 
-    /** Whether there was one. Its messages and sequence numbers stay. */
-    public boolean remove(final String compId)
-    {
-        return UncheckedIo.call(() ->
-        {
-            inspect();
-            final boolean wasThere = isName(compId) && Files.deleteIfExists(directory.resolve(compId + SUFFIX));
-            if (wasThere)
-            {
-                SyncedFiles.sync(directory);
-            }
-            return wasThere;
-        });
-    }
-
     public Optional<SessionDefinition> find(final String compId)
     {
         try

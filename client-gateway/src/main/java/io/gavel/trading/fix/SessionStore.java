@@ -68,6 +68,7 @@ final class SessionStore implements MessageStore, AutoCloseable
     private int firstUnwrittenSeqNum;
     private boolean mustBeginFile;
     private int resets;
+    private long messages;
 
     /** The numbers that are kept; each is 0 at first. Files have their names. */
     enum Mark
@@ -341,6 +342,12 @@ final class SessionStore implements MessageStore, AutoCloseable
         return resets;
     }
 
+    /** How many it has stored since it was opened. */
+    long messages()
+    {
+        return messages;
+    }
+
     /** Hands all changes to the operating system. */
     void commit() throws IOException
     {
@@ -388,12 +395,13 @@ final class SessionStore implements MessageStore, AutoCloseable
             !MsgType.MARKET_DATA_INCREMENTAL_REFRESH.equals(type))
         {
             write(MESSAGE, seqNum, message);
+            messages++;
         }
         return true;
     }
 
     @Override
-    public void get(final int first, final int last, final Collection<String> messages) throws IOException
+    public void get(final int first, final int last, final Collection<String> found) throws IOException
     {
         commit();
         segments.read(first, last, from ->
@@ -405,7 +413,7 @@ final class SessionStore implements MessageStore, AutoCloseable
                 final ByteBuf text = from.readSlice(from.readInt());
                 if (isMessage && seqNum >= first && seqNum <= last)
                 {
-                    messages.add(text.toString(ISO_8859_1));
+                    found.add(text.toString(ISO_8859_1));
                 }
             }
         });

@@ -193,7 +193,7 @@ class FrozenSessionsTest
         unpack("113992e2");
         final Path file = Files.writeString(fix.resolve("sessions/sessions.version"), "2\n");
         for (final Executable use : List.<Executable>of(this::launch, registry::all, () -> registry.find("BOB"),
-            () -> registry.put(bob), () -> registry.remove("BOB")))
+            () -> registry.put(bob)))
         {
             FrozenStores.assertRefused(directory, "FIX session definitions", file, 1, use);
         }
