@@ -27,6 +27,7 @@ class ComparisonTest
         "NodeNotice", "only a node sends it, about its own disk and heap",
         "SetTwoPersonControl", "each shard has its own proposals: see the sandbox's TwoPersonControlTest",
         "DropProposal", "the same",
+        "AdoptFixSession", "only a gateway sends it, to the first shard: see FixOwnersTest",
         "SetStrict", "only old logs have it",
         "OpenVenue", "it needs a restore, which is of one shard alone: see ClosedRestoreTest",
         "EndRestoreReview", "the same",

@@ -299,10 +299,11 @@ class DemoTest
 
             final Path password = Files.writeString(temporary.resolve("copy.password"),
                 json("fix", "session", "add", "COPY", "--for", "alice", "--drop-copy").path("password").asString());
-            assertFix(1, "--replace", "session add COPY --for alice");
-            assertFix(0, "COPY +GAVEL +#\\d+ +drop copy", "session list");
+            final String ofDemo = " --venue " + demo.venue().venueFile();
+            assertFix(1, "--replace", "session add COPY --for alice" + ofDemo);
+            assertFix(0, "COPY +GAVEL +alice +drop copy", "session list" + ofDemo);
             assertFix(0, "< LOGON", "logon --sender COPY --after 0 --password-file " + password);
-            assertFix(0, "removed", "session remove COPY");
+            assertFix(0, "removed", "session remove COPY" + ofDemo);
             assertFix(1, "was refused", "logon --sender COPY --password-file " + password);
         });
     }
