@@ -44,7 +44,7 @@ import java.util.logging.Logger;
 
 /**
  * An acceptor with nothing behind it, which accepts each order at once: QuickFIX/J as it comes, with its own sockets
- * and a file store that is not synced, or the gateway's session layer, which syncs and sends in batches.
+ * and a file store that is not synced, or the gateway's session layer, which sends in batches.
  */
 public final class BareAcceptor extends ApplicationAdapter
 {

@@ -5,6 +5,7 @@ import io.gavel.client.FeeRates;
 import io.gavel.client.MassCancel;
 import io.gavel.client.NewOrder;
 import io.gavel.client.ReplaceOrder;
+import io.gavel.database.Sql;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.KeyRights;
@@ -18,6 +19,7 @@ import io.gavel.trading.OutsideSystems;
 import io.gavel.trading.TradedVenue;
 import io.gavel.trading.TradedVenue.Trader;
 import io.gavel.trading.keys.NewKey;
+import io.gavel.trading.records.Records;
 import io.gavel.trading.service.OrderId;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import org.agrona.CloseHelper;
@@ -41,6 +43,8 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -183,6 +187,35 @@ class BrokerSessionTest
                 broker.expect("43=Y|11=o" + i, "43=Y|11=c" + i);
             }
             broker.expectNoMore();
+        }
+    }
+
+    @Test
+    void shouldAnswerWhileTheRecordsCannotCommit(@TempDir final Path data) throws Exception
+    {
+        try (ClientGateway other = venue.launch(settings ->
+            {
+                settings.directory = data;
+                settings.fix = new FixAcceptor.Settings();
+            });
+            Connection holder = DriverManager.getConnection("jdbc:sqlite:" + data.resolve(Records.FILE_NAME));
+            Broker broker = new Broker(FixVersion.FIX44, session.compId).logOn(other.fixPort(), key))
+        {
+            broker.send("35=D|11=first|44=98").expect("150=0");
+            broker.expectNoMore();
+            Sql.execute(holder, "PRAGMA busy_timeout = 60000", "BEGIN IMMEDIATE");
+            final long storedSeq = other.service().lookups().recordsEventSeq();
+
+            broker.send("35=D|11=a|44=99", "35=G|11=b|41=a|44=100").expect("11=a|150=0", "11=b|150=5");
+            sell(10);
+            broker.expect("11=b|39=2|6=100.00");
+            broker.send("35=F|11=c|41=b").expect("35=9|102=0|39=2");
+            broker.send("35=H|11=first|54=1|55=AAPL").expect("150=I|39=0");
+            broker.send("35=D|11=d|44=100|38=100000").expect("103=3");
+            final Message last = broker.send("35=q|11=e|530=7").expect("35=r|531=7", "11=first|150=4");
+
+            assertTrue(other.service().lookups().recordsEventSeq() < Long.parseLong(last.getString(ExecID.FIELD)),
+                "the records were locked behind event " + storedSeq);
         }
     }
 
