@@ -259,7 +259,7 @@ class BuySideHabitsTest extends TwoTradersOnASandbox
     {
         CloseHelper.close(wire);
         await().pollInterval(Duration.ofMillis(5)).until(() -> !acceptor.hasConnections());
-        new SessionRegistry(settings.directory).put(session);
+        venue.operator().defineFixSession(session.compId, session.participantId, session.toBytes()).join();
         wire = new RawConnection(acceptor.port());
         return ask("A", first + (first.startsWith("98=") ? "" : "98=0|") + "108=300|" + CheckedClient.key(trader) +
             (version == FixVersion.FIX50SP2 ? "|1137=9" : "") + last, answers);
