@@ -95,9 +95,6 @@ final class ComparedCommands
         final CorporateActionDesk actions = admin.corporateActions();
         calls.put(AdminCommand.ADD_ASSET, () -> admin.addAsset("N" + dice.below(2), 0));
         calls.put(AdminCommand.SET_OUTSIDE_ID, () -> admin.setOutsideId(dice.asset(), "X" + dice.below(3)));
-        calls.put(AdminCommand.DEFINE_FIX_SESSION,
-            () -> admin.defineFixSession("FIRM" + dice.below(2), traderId, new byte[] {1}));
-        calls.put(AdminCommand.REMOVE_FIX_SESSION, () -> admin.removeFixSession("FIRM" + dice.below(2)));
         calls.put(AdminCommand.ADD_INSTRUMENT, () -> dice.oneIn(3) ? listAgain(dice.listing()) :
             admin.addInstrument(
                 "I" + dice.below(1_000_000), dice.asset(), dice.cash(), CENT, BigDecimal.ONE, Collar.NONE));

@@ -23,16 +23,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class ComparisonTest
 {
     private static final long FIRST_SEED = Long.getLong("comparison.seed", 1);
-    private static final Map<String, String> NOT_SENT = Map.of(
-        "NodeNotice", "only a node sends it, about its own disk and heap",
-        "SetTwoPersonControl", "each shard has its own proposals: see the sandbox's TwoPersonControlTest",
-        "DropProposal", "the same",
-        "AdoptFixSession", "only a gateway sends it, to the first shard: see FixOwnersTest",
-        "SetStrict", "only old logs have it",
-        "OpenVenue", "it needs a restore, which is of one shard alone: see ClosedRestoreTest",
-        "EndRestoreReview", "the same",
-        "ThrottledCommands", "the leader puts it in the place of other commands: see FloodTest",
-        "CommandBatch", "the leader makes it of other commands");
+    private static final Map<String, String> NOT_SENT = Map.ofEntries(
+        Map.entry("NodeNotice", "only a node sends it, about its own disk and heap"),
+        Map.entry("SetTwoPersonControl", "each shard has its own proposals: see the sandbox's TwoPersonControlTest"),
+        Map.entry("DropProposal", "the same"),
+        Map.entry("DefineFixSession", "only the first shard has sessions: see FixOwnersTest"),
+        Map.entry("RemoveFixSession", "the same"),
+        Map.entry("AdoptFixSession", "the same"),
+        Map.entry("SetStrict", "only old logs have it"),
+        Map.entry("OpenVenue", "it needs a restore, which is of one shard alone: see ClosedRestoreTest"),
+        Map.entry("EndRestoreReview", "the same"),
+        Map.entry("ThrottledCommands", "the leader puts it in the place of other commands: see FloodTest"),
+        Map.entry("CommandBatch", "the leader makes it of other commands"));
     private static final Map<String, String> NEVER_ACCEPTED = Map.of(
         "ActivateBehaviour", "the venues have the newest behaviour: see ShardUpgradeTest",
         "EndReconciliation", "it needs a restore, which loses more on one engine: see WorldTest",
