@@ -50,7 +50,7 @@ final class Step
         }
     }
 
-    /** Sends the command. */
+    /** Sends the command. It gives null where there is no report to wait for. */
     interface Action
     {
         CompletableFuture<AdminReport> begin(GavelOperator operator) throws IOException, InterruptedException;
@@ -105,6 +105,10 @@ final class Step
      */
     boolean finish(final WaitingChanges proposed) throws InterruptedException
     {
+        if (answer == null)
+        {
+            return true;
+        }
         if (proposed.add(VenueOptions.await(answer)))
         {
             return false;
