@@ -159,7 +159,7 @@ class LostMachineTest
         folder = home.resolve("new");
         final Run recovered =
             Run.of("recover", "--from=" + backup, "--key=" + home.resolve("safe.key"), "--to=" + folder);
-        assertTrue(recovered.out().contains("with console, fix, ledger"), recovered::toString);
+        assertTrue(recovered.out().contains("with console, ledger"), recovered::toString);
 
         up();
         assertTrue(log().contains("The venue is closed after a restore"), log());
