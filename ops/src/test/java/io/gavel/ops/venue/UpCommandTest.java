@@ -78,8 +78,7 @@ class UpCommandTest
         assertTrue(ok("fix session list").contains("ALICE"));
         assertTrue(ok("apply \"" + folder.resolve(VenueFolder.MARKET) + "\" --dry-run").contains("1 change planned"));
         final Path copy = Files.copy(folder.resolve(VenueFile.NAME), home.resolve(VenueFile.NAME));
-        assertTrue(Run.of("apply", folder.resolve(VenueFolder.MARKET).toString(), "--venue", copy.toString()).err()
-            .contains("apply them on its machine"));
+        assertTrue(Run.of("fix", "session", "list", "--venue", copy.toString()).out().contains("ALICE"));
         assertTrue(Run.of("up", folder.toString()).err().contains("is up already"));
         final List<ProcessHandle> children = up.children().toList();
         assertEquals(5, children.size());
