@@ -103,12 +103,18 @@ public record MemberJournal(String name, int participantId, boolean isDropCopy, 
         {
             final FieldMap header = message.getHeader();
             final ExecType execType = execType(message);
-            final boolean isChange = null != execType;
+            final String clOrdId = text(message, ClOrdID.FIELD);
+            final String execId = text(message, ExecID.FIELD);
+            final String desk = text(header, TargetSubID.FIELD);
+            final boolean isMarked =
+                "Y".equals(text(header, PossResend.FIELD)) || "Y".equals(text(header, PossDupFlag.FIELD));
+            if (null == execType)
+            {
+                return new Heard(otherMeaning(message), clOrdId, execId, desk, isMarked, null, null);
+            }
 
-            return new Heard(isChange ? Meaning.CHANGE : otherMeaning(message), text(message, ClOrdID.FIELD),
-                text(message, ExecID.FIELD), text(header, TargetSubID.FIELD),
-                "Y".equals(text(header, PossResend.FIELD)) || "Y".equals(text(header, PossDupFlag.FIELD)),
-                isChange ? Change.of(message, execType) : null, isChange ? decimal(message, AvgPx.FIELD) : null);
+            return new Heard(Meaning.CHANGE, clOrdId, execId, desk, isMarked,
+                Change.of(message, execType), decimal(message, AvgPx.FIELD));
         }
 
         /** False for a trade, and for a cancel that does not name a request. */
