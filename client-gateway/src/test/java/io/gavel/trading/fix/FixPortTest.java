@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,8 +29,12 @@ class FixPortTest
             port.onLook(false);
             assertFalse(port.isOpen());
 
-            port.onLook(true);
-            assertTrue(port.isOpen());
+            // The system frees the port only a moment after the close.
+            await().until(() ->
+            {
+                port.onLook(true);
+                return port.isOpen();
+            });
         }
         finally
         {
