@@ -53,6 +53,7 @@ import java.util.stream.IntStream;
 final class VenueSession implements AutoCloseable
 {
     private static final System.Logger LOGGER = System.getLogger(VenueSession.class.getName());
+    private static final int QUEUED_COMMANDS_MAX = 2_048;
     private static final long START_SECONDS = 60;
 
     // Null where the venue is a cluster.
@@ -239,7 +240,7 @@ final class VenueSession implements AutoCloseable
         }
         client = GavelClient.connect(settings.logon
             .mergedShards()
-            .backPressure(BackPressure.FAIL)
+            .queueCapacity(QUEUED_COMMANDS_MAX).backPressure(BackPressure.FAIL)
             .restoreListener(this::onRestore)
             .recoveredCommandListener(command -> LOGGER.log(System.Logger.Level.INFO, "under way at the last end: " +
                 command.kind() + " " + command.clOrdId() + ", " + command.outcome())));

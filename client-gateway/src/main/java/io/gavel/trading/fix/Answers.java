@@ -446,7 +446,7 @@ final class Answers
 
     private Function<RecordsReader, List<Attributed>> meantBy(final Request request, final int instrumentId)
     {
-        final ShortSale mark = Mapping.SHORT_SALE.find(request.message());
+        final ShortSale mark = Mapping.SHORT_SALE.find(request.body());
         final RecordsQuery query = new RecordsQuery(participantId, request.accountId()).open(true).oldestFirst()
             .instrument(instrumentId).side(request.side()).limit(RecordsQuery.LIMIT_MAX);
         return reader ->

@@ -80,7 +80,7 @@ final class BrokerSession extends ApplicationAdapter implements Desk
     {
         this.link = link;
         proof = shared.logons.check(link.definition(), link.transport().address(), logon);
-        logonSeqNum = (int)Math.min(Integer.MAX_VALUE, Request.number(logon.getHeader(), MsgSeqNum.FIELD, 1));
+        logonSeqNum = (int)Math.min(Integer.MAX_VALUE, Request.number(Incoming.of(logon).header(), MsgSeqNum.FIELD, 1));
         isResetAsked = Link.asksForReset(logon);
         service = shared.service;
         definitions = shared.definitions;
@@ -157,8 +157,9 @@ final class BrokerSession extends ApplicationAdapter implements Desk
     @Override
     public void fromAdmin(final Message message, final SessionID id) throws FieldNotFound, RejectLogon
     {
-        final String type = message.getHeader().getString(MsgType.FIELD);
-        final Optional<FieldException> refusal = SessionFields.refusal(message);
+        final Incoming incoming = Incoming.of(message);
+        final String type = incoming.type();
+        final Optional<FieldException> refusal = SessionFields.refusal(incoming);
         if (refusal.isPresent() && MsgType.LOGON.equals(type))
         {
             throw new RejectLogon(refusal.get().getMessage());
@@ -188,7 +189,7 @@ final class BrokerSession extends ApplicationAdapter implements Desk
                 // His clock has gone on while the Logon was checked, which may have taken seconds.
                 orders.onClock(message.getHeader().getUtcTimeStamp(SendingTime.FIELD).toInstant(ZoneOffset.UTC)
                     .plus(link.sinceLogonArrived()));
-                lastExecId = Request.number(message, UserTags.LAST_EXEC_ID, Subscriptions.FROM_NOW);
+                lastExecId = Request.number(incoming.body(), UserTags.LAST_EXEC_ID, Subscriptions.FROM_NOW);
                 if (!awaitsGap())
                 {
                     orders.begin(lastExecId);
@@ -204,37 +205,21 @@ final class BrokerSession extends ApplicationAdapter implements Desk
     @Override
     public void fromApp(final Message message, final SessionID id) throws FieldNotFound, UnsupportedMessageType
     {
-        final String type = message.getHeader().getString(MsgType.FIELD);
-        switch (type)
+        final Incoming request = Incoming.of(message);
+        switch (request.type())
         {
             case MsgType.NEW_ORDER_SINGLE, MsgType.ORDER_CANCEL_REQUEST, MsgType.ORDER_CANCEL_REPLACE_REQUEST,
-                MsgType.ORDER_MASS_CANCEL_REQUEST ->
-            {
-                if (link.definition().isDropCopy)
-                {
-                    link.send(reports.businessReject(
-                        message, BusinessRejectReason.NOT_AUTHORIZED, "a drop copy session takes no orders"));
-                }
-                else if (TRADES.contains(type) && proof.key() != null && service.keys().hasLapsed(proof.key().keyId()))
-                {
-                    orders.refuse(message,
-                        reports.businessReject(message, BusinessRejectReason.APPLICATION_NOT_AVAILABLE, Keys.LAPSED));
-                }
-                else
-                {
-                    orders.take(message);
-                }
-            }
-            case MsgType.ORDER_STATUS_REQUEST, MsgType.ORDER_MASS_STATUS_REQUEST -> orders.take(message);
+                MsgType.ORDER_MASS_CANCEL_REQUEST -> takeOrder(request);
+            case MsgType.ORDER_STATUS_REQUEST, MsgType.ORDER_MASS_STATUS_REQUEST -> orders.take(request);
             case MsgType.TRADING_SESSION_STATUS_REQUEST, MsgType.MARKET_DATA_REQUEST, MsgType.SECURITY_LIST_REQUEST ->
-                answer(type, message);
+                answer(request, message);
             case MsgType.SECURITY_DEFINITION_REQUEST ->
             {
                 if (link.version() != FixVersion.FIX42)
                 {
                     throw new UnsupportedMessageType();
                 }
-                answer(type, message);
+                answer(request, message);
             }
             // To reject a reject could go on for ever.
             case MsgType.BUSINESS_MESSAGE_REJECT -> link.log().onErrorEvent("the broker rejects: " + message);
@@ -242,27 +227,47 @@ final class BrokerSession extends ApplicationAdapter implements Desk
         }
     }
 
-    private void answer(final String type, final Message question) throws FieldNotFound
+    @Override
+    public boolean takeOrder(final Incoming order)
     {
-        final Optional<String> refusal = refusal(question);
+        if (link.definition().isDropCopy)
+        {
+            link.send(reports.businessReject(
+                order, BusinessRejectReason.NOT_AUTHORIZED, "a drop copy session takes no orders"));
+        }
+        else if (proof.key() != null && TRADES.contains(order.type()) && service.keys().hasLapsed(proof.key().keyId()))
+        {
+            orders.refuse(
+                order, reports.businessReject(order, BusinessRejectReason.APPLICATION_NOT_AVAILABLE, Keys.LAPSED));
+        }
+        else
+        {
+            orders.take(order);
+        }
+        return true;
+    }
+
+    private void answer(final Incoming request, final Message question) throws FieldNotFound
+    {
+        final Optional<String> refusal = refusal(request);
         if (refusal.isPresent())
         {
-            link.send(reports.businessReject(question, BusinessRejectReason.OTHER, refusal.get()));
+            link.send(reports.businessReject(request, BusinessRejectReason.OTHER, refusal.get()));
             return;
         }
-        final Route route = Route.backTo(question);
-        final Consumer<Message> out = answer -> link.send(route.address(answer));
-        switch (type)
+        final Route route = Route.backTo(request);
+        final Consumer<Outgoing> out = answer -> link.send(answer.via(route));
+        switch (request.type())
         {
-            case MsgType.TRADING_SESSION_STATUS_REQUEST -> status.onRequest(question);
-            case MsgType.MARKET_DATA_REQUEST -> marketData.onRequest(question);
+            case MsgType.TRADING_SESSION_STATUS_REQUEST -> status.onRequest(question, route);
+            case MsgType.MARKET_DATA_REQUEST -> marketData.onRequest(question, route);
             case MsgType.SECURITY_LIST_REQUEST ->
                 Securities.list(question, service.listings().instruments(), link.transport().sentBytesMax(), out);
             default -> Securities.define(question, service.listings().instruments(), out);
         }
     }
 
-    private Optional<String> refusal(final Message question)
+    private Optional<String> refusal(final Incoming question)
     {
         try
         {

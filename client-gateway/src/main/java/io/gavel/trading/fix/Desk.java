@@ -21,6 +21,12 @@ interface Desk extends AutoCloseable
     {
     }
 
+    /** Takes an order, a cancel or a replace that the engine has not seen. False leaves it to the engine. */
+    default boolean takeOrder(final Incoming order)
+    {
+        return false;
+    }
+
     default boolean isFull()
     {
         return false;

@@ -47,7 +47,7 @@ public final class FixAcceptor implements AutoCloseable
 {
     private static final int CONNECTIONS_MAX = 2_000;
     // Half of the client library's queue: the other dialects keep room.
-    private static final int COMMANDS_MAX = 512;
+    private static final int COMMANDS_MAX = 1_024;
     private static final int CLOSE_SECONDS = 5;
 
     private final Settings settings;

@@ -8,13 +8,15 @@ import quickfix.UtcTimestampPrecision;
 import quickfix.field.converter.UtcTimestampConverter;
 
 /**
- * Reads and writes times to the millisecond. QuickFIX/J's converter is slow, and messages of one second begin their
- * times alike. So it is asked once for each second. For any thread.
+ * Reads times, and writes them to the millisecond. QuickFIX/J's converter is slow, and the times of one second begin
+ * alike. So it is asked once for each second. For any thread.
  */
 final class FixTime
 {
     private static final int SECOND_LENGTH = "20260130-21:00:00.".length();
     private static final int MILLIS_DIGITS = 3;
+    private static final int MICROS_DIGITS = 6;
+    private static final int NANOS_DIGITS = 9;
     private static final int NANOS_PER_MILLI = 1_000_000;
 
     private static volatile Second read = Second.of(0);
@@ -37,20 +39,16 @@ final class FixTime
     static Instant parse(final String text) throws FieldConvertError
     {
         final Second known = read;
-        if (text.length() == SECOND_LENGTH + MILLIS_DIGITS && text.startsWith(known.text) &&
-            isDigit(text, SECOND_LENGTH) && isDigit(text, SECOND_LENGTH + 1) && isDigit(text, SECOND_LENGTH + 2))
+        final int digits = text.length() - SECOND_LENGTH;
+        final boolean hasFraction = digits == MILLIS_DIGITS || digits == MICROS_DIGITS || digits == NANOS_DIGITS;
+        if (hasFraction && text.startsWith(known.text) && PlainOrders.isDigits(text, SECOND_LENGTH, text.length()))
         {
-            final long millis = Long.parseLong(text, SECOND_LENGTH, text.length(), 10);
-            return Instant.ofEpochSecond(known.epochSecond, millis * NANOS_PER_MILLI);
+            final long fraction = Long.parseLong(text, SECOND_LENGTH, text.length(), 10);
+            return Instant.ofEpochSecond(known.epochSecond, fraction * Math.powExact(10L, NANOS_DIGITS - digits));
         }
         final Instant time = UtcTimestampConverter.convertToLocalDateTime(text).toInstant(ZoneOffset.UTC);
         read = known.epochSecond == time.getEpochSecond() ? known : Second.of(time.getEpochSecond());
         return time;
-    }
-
-    private static boolean isDigit(final String text, final int index)
-    {
-        return text.charAt(index) >= '0' && text.charAt(index) <= '9';
     }
 
     static String text(final Instant time)

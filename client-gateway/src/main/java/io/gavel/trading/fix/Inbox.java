@@ -76,6 +76,11 @@ final class Inbox
         return !held.isEmpty() && isLogout(held.getLast()) ? held.removeLast() : null;
     }
 
+    boolean hasGap()
+    {
+        return !behindGap.isEmpty();
+    }
+
     /** Notes a message that the engine has got. Returns false where too many wait behind a gap. */
     boolean onReceived(final int seqNum, final int length, final int expectedSeqNum)
     {

@@ -68,6 +68,7 @@ final class Link extends ApplicationAdapter
 {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int LOGOUT_TICKS_MAX = 15;
+    private static final int LOOKS_PER_HEARTBEAT = 4;
     private static final int MESSAGES_PER_CYCLE = 256;
     // An engine asks for what it lacks as soon as it has the Logon.
     private static final long GAP_NS_MAX = TimeUnit.SECONDS.toNanos(5);
@@ -91,7 +92,7 @@ final class Link extends ApplicationAdapter
     private final Cycles cycles;
     private final long connectedNs = System.nanoTime();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private final Queue<Message> published = new LinkedBlockingQueue<>(PUBLISHED_MAX);
+    private final Queue<Outgoing> published = new LinkedBlockingQueue<>(PUBLISHED_MAX);
     private final AtomicInteger publishedEntries = new AtomicInteger();
     private volatile String logoutText;
     private volatile boolean isCut;
@@ -117,6 +118,9 @@ final class Link extends ApplicationAdapter
     private Desk desk;
     private Resends resends;
     private MessageWriter writer;
+    private PlainOrders plainOrders;
+    private long passesEngineUntilNs = connectedNs;
+    private int heartbeatSeconds;
     private Application application;
 
     private interface Step
@@ -284,10 +288,12 @@ final class Link extends ApplicationAdapter
             dictionaries.addApplicationDictionary(id.isFIXT() ? new ApplVerID(ApplVerID.FIX50SP2) :
                 MessageUtils.toApplVerID(version.beginString()), version.dictionary());
         }
-        session.setHeartBeatInterval(logon.isSetField(HeartBtInt.FIELD) ? logon.getInt(HeartBtInt.FIELD) : 0);
+        heartbeatSeconds = logon.isSetField(HeartBtInt.FIELD) ? logon.getInt(HeartBtInt.FIELD) : 0;
+        session.setHeartBeatInterval(heartbeatSeconds);
         session.setResponder(transport);
         writer = new MessageWriter(id);
-        logonRoute = Route.backTo(logon);
+        plainOrders = new PlainOrders(id, version);
+        logonRoute = Route.backTo(Incoming.of(logon));
         resends = new Resends(this, desk, logonRoute, settings.clock);
     }
 
@@ -417,7 +423,10 @@ final class Link extends ApplicationAdapter
             {
                 break;
             }
-            receive(text);
+            if (!takePlainOrder(text))
+            {
+                receive(text);
+            }
         }
         return count == MESSAGES_PER_CYCLE || transport.isFull();
     }
@@ -437,7 +446,7 @@ final class Link extends ApplicationAdapter
         }
         desk.onGap(missed.orElse(0));
         // The engine now expects an earlier number. One in the Logon's place has it ask for those between.
-        final Message standIn = Reports.message(MsgType.HEARTBEAT);
+        final Message standIn = PlainMessages.of(MsgType.HEARTBEAT);
         for (final int tag : List.of(BeginString.FIELD, SenderCompID.FIELD, TargetCompID.FIELD, MsgSeqNum.FIELD,
             SendingTime.FIELD))
         {
@@ -447,8 +456,25 @@ final class Link extends ApplicationAdapter
         return true;
     }
 
+    private boolean takePlainOrder(final String text)
+    {
+        final boolean mayPassEngine = System.nanoTime() - passesEngineUntilNs < 0 && !inbox.hasGap() &&
+            session.isLoggedOn() && !session.isLogoutSent();
+        final Incoming order = mayPassEngine ?
+            plainOrders.read(text, store.getNextTargetMsgSeqNum(), SystemTime.currentTimeMillis()) : null;
+        if (order == null || !desk.takeOrder(order))
+        {
+            return false;
+        }
+        log.onIncoming(text);
+        counts.received.increment();
+        store.incrNextTargetMsgSeqNum();
+        return true;
+    }
+
     private void receive(final String text) throws IOException
     {
+        passesEngineUntilNs = System.nanoTime();
         log.onIncoming(text);
         try
         {
@@ -585,6 +611,8 @@ final class Link extends ApplicationAdapter
     {
         counts.received.increment();
         application.fromApp(message, id);
+        // The engine has found the session in order. It must hear from the broker again before it thinks him silent.
+        passesEngineUntilNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(heartbeatSeconds) / LOOKS_PER_HEARTBEAT;
     }
 
     @Override
@@ -604,27 +632,22 @@ final class Link extends ApplicationAdapter
     }
 
     /** Sends with the next commit. For the link's cycles. */
-    void send(final Message message)
+    void send(final Outgoing message)
     {
         counts.sent.increment();
-        logonRoute.address(message);
-        if (session.isLoggedOn() && MessageWriter.writes(message))
+        // By the engine's clock, as the session's other messages.
+        final byte[] text = writer.write(message.via(logonRoute), store.getNextSenderMsgSeqNum(),
+            Instant.ofEpochMilli(SystemTime.currentTimeMillis()));
+        store.addMessage(message.type, text);
+        if (session.isLoggedOn())
         {
-            // By the engine's clock, as the session's other messages.
-            final String text = writer.write(message, store.getNextSenderMsgSeqNum(), SystemTime.getDate().toInstant());
-            store.set(store.getNextSenderMsgSeqNum(), text);
-            store.incrNextSenderMsgSeqNum();
             log.onOutgoing(text);
             transport.send(text);
-        }
-        else
-        {
-            session.send(message);
         }
     }
 
     /** Sends from any thread, and never blocks. A broker that is too far behind is disconnected. */
-    void publish(final Message message)
+    void publish(final Outgoing message)
     {
         if (publishedEntries.getAndAdd(entries(message)) > PUBLISHED_ENTRIES_MAX || !published.offer(message))
         {
@@ -633,9 +656,9 @@ final class Link extends ApplicationAdapter
         wake();
     }
 
-    private static int entries(final Message message)
+    private static int entries(final Outgoing message)
     {
-        return message.getOptionalString(NoMDEntries.FIELD).map(Integer::valueOf).orElse(0);
+        return message.entries(NoMDEntries.FIELD).size();
     }
 
     /** For any thread. */

@@ -13,13 +13,13 @@ import io.gavel.schema.TradingPhase;
 import io.gavel.venue.OrderParties.Capacity;
 import io.gavel.venue.OrderParties.Kind;
 import io.gavel.venue.OrderParties.ShortSale;
-import quickfix.DataDictionary;
-import quickfix.FieldMap;
 
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -100,7 +100,9 @@ final class Mapping<E extends Enum<E>>
     final Class<E> type;
     final int tag;
     private final Map<E, List<String>> values;
-    private final Map<String, E> meanings = new TreeMap<>();
+    private final Map<String, E> meanings = new HashMap<>();
+    // Each version's values, from its first use.
+    private final Map<FixVersion, Map<E, String>> written = new ConcurrentHashMap<>();
 
     private Mapping(final Class<E> type, final int tag, final String rows)
     {
@@ -117,33 +119,39 @@ final class Mapping<E extends Enum<E>>
     }
 
     /** Null where the tag is not there. An IllegalArgumentException names a value that the venue does not have. */
-    E read(final FieldMap fields)
+    E read(final Fields fields)
     {
-        final String value = fields.getOptionalString(tag).orElse(null);
+        final String value = fields.text(tag);
         if (value != null && !meanings.containsKey(value))
         {
-            throw new IllegalArgumentException(tag + "=" + value + " is not supported: expected one of " + meanings);
+            throw new IllegalArgumentException(
+                tag + "=" + value + " is not supported: expected one of " + new TreeMap<>(meanings));
         }
         return value == null ? null : meanings.get(value);
     }
 
     /** Null also for a value that the venue does not have. */
-    E find(final FieldMap fields)
+    E find(final Fields fields)
     {
-        return meanings.get(fields.getOptionalString(tag).orElse(""));
+        return meanings.get(fields.text(tag, ""));
     }
 
     /** Sets the tag, unless the version has no value for it. */
-    void write(final FieldMap fields, final E meaning, final FixVersion version)
+    void write(final Fields fields, final E meaning, final FixVersion version)
     {
-        final DataDictionary dictionary = version.dictionary();
-        for (final String value : values.getOrDefault(meaning, List.of()))
+        final String value = written.computeIfAbsent(version, this::valuesIn).get(meaning);
+        if (value != null)
         {
-            if (dictionary.isFieldValue(tag, value) || UserTags.NAMES.containsKey(tag))
-            {
-                fields.setString(tag, value);
-                return;
-            }
+            fields.set(tag, value);
         }
+    }
+
+    private Map<E, String> valuesIn(final FixVersion version)
+    {
+        final Map<E, String> known = new EnumMap<>(type);
+        values.forEach((meaning, choices) -> choices.stream()
+            .filter(value -> version.dictionary().isFieldValue(tag, value) || UserTags.NAMES.containsKey(tag))
+            .findFirst().ifPresent(value -> known.put(meaning, value)));
+        return known;
     }
 }

@@ -41,7 +41,7 @@ final class MarketData implements AutoCloseable
 
     private final Listings listings;
     private final Upstream upstream;
-    private final Consumer<Message> out;
+    private final Consumer<Outgoing> out;
     private final Semaphore room = new Semaphore(WAITING_REQUESTS_MAX);
     private final Map<String, List<MarketFeed>> feeds = new HashMap<>();
 
@@ -60,17 +60,16 @@ final class MarketData implements AutoCloseable
     }
 
     /** Both threads send by {@code out}, which must not block. */
-    MarketData(final Listings listings, final Upstream upstream, final Consumer<Message> out)
+    MarketData(final Listings listings, final Upstream upstream, final Consumer<Outgoing> out)
     {
         this.listings = listings;
         this.upstream = upstream;
         this.out = out;
     }
 
-    void onRequest(final Message request) throws FieldNotFound
+    void onRequest(final Message request, final Route route) throws FieldNotFound
     {
         final String id = request.getString(MDReqID.FIELD);
-        final Route route = Route.backTo(request);
         try
         {
             if (SubscriptionRequestType.DISABLE_PREVIOUS_SNAPSHOT_UPDATE_REQUEST ==
@@ -191,7 +190,7 @@ final class MarketData implements AutoCloseable
             final List<MarketFeed> added = new ArrayList<>();
             feeds.put(id, added);
             instruments.forEach(instrument -> added.add(new MarketFeed(request, instrument, upstream,
-                update -> out.accept(route.address(update)), why -> fail(id, route, Upstream.unavailable(why)))));
+                update -> out.accept(update.via(route)), why -> fail(id, route, Upstream.unavailable(why)))));
         }
     }
 
@@ -219,13 +218,13 @@ final class MarketData implements AutoCloseable
     /** The reason is null where FIX has none that fits. */
     private void reject(final String id, final Route route, final Character reason, final String text)
     {
-        final Message reject = Reports.message(MsgType.MARKET_DATA_REQUEST_REJECT);
-        reject.setString(MDReqID.FIELD, id);
+        final Outgoing reject = new Outgoing(MsgType.MARKET_DATA_REQUEST_REJECT);
+        reject.set(MDReqID.FIELD, id);
         if (null != reason)
         {
-            reject.setChar(MDReqRejReason.FIELD, reason);
+            reject.set(MDReqRejReason.FIELD, reason.charValue());
         }
-        reject.setString(Text.FIELD, text);
-        out.accept(route.address(reject));
+        reject.set(Text.FIELD, text);
+        out.accept(reject.via(route));
     }
 }

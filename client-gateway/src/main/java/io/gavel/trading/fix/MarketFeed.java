@@ -3,8 +3,6 @@ package io.gavel.trading.fix;
 import io.gavel.trading.market.Upstream;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
-import quickfix.Group;
-import quickfix.Message;
 import quickfix.field.DeleteReason;
 import quickfix.field.MDEntryDate;
 import quickfix.field.MDEntryID;
@@ -22,8 +20,6 @@ import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -38,15 +34,10 @@ import java.util.stream.Stream;
 /** The book and the trades of one instrument, as one MarketDataRequest asks for them. For the upstream's thread. */
 final class MarketFeed implements Upstream.Listener
 {
-    private static final int[] ENTRY_TAGS = {
-        MDEntryType.FIELD, MDEntryPx.FIELD, MDEntrySize.FIELD, NumberOfOrders.FIELD };
-    private static final int[] INCREMENT_TAGS = {
-        MDUpdateAction.FIELD, DeleteReason.FIELD, MDEntryType.FIELD, MDEntryID.FIELD, Symbol.FIELD, MDEntryPx.FIELD,
-        MDEntrySize.FIELD, MDEntryDate.FIELD, MDEntryTime.FIELD, NumberOfOrders.FIELD };
 
     private final Subscription request;
     private final String symbol;
-    private final Consumer<Message> out;
+    private final Consumer<Outgoing> out;
     private final Consumer<String> onFailure;
     private final Upstream.Channel book;
     /** Null where trades are not asked for. */
@@ -68,7 +59,7 @@ final class MarketFeed implements Upstream.Listener
     }
 
     MarketFeed(final Subscription request, final Listing instrument, final Upstream upstream,
-        final Consumer<Message> out, final Consumer<String> onFailure)
+        final Consumer<Outgoing> out, final Consumer<String> onFailure)
     {
         this.request = request;
         this.out = out;
@@ -92,7 +83,7 @@ final class MarketFeed implements Upstream.Listener
         {
             return;
         }
-        final List<Group> changes = new ArrayList<>();
+        final List<Fields> changes = new ArrayList<>();
         if (bookMessage != book.message)
         {
             sides.forEach(side -> side.update(changes));
@@ -158,35 +149,35 @@ final class MarketFeed implements Upstream.Listener
             Stream.of("last", "lastSize").anyMatch(name -> !tradeMessage.path(name).equals(trades.message.path(name)));
     }
 
-    private Message snapshot()
+    private Outgoing snapshot()
     {
-        final List<Group> entries = new ArrayList<>();
+        final List<Fields> entries = new ArrayList<>();
         for (final BookSide side : sides)
         {
             side.best().forEach(price -> entries.add(withLevel(entry(side.entryType), side.levels.get(price))));
         }
         if (null != trades && trades.message.hasNonNull("last"))
         {
-            final Group last = entry(MDEntryType.TRADE);
-            last.setString(MDEntryPx.FIELD, trades.message.get("last").asString());
-            last.setString(MDEntrySize.FIELD, trades.message.get("lastSize").asString());
+            final Fields last = entry(MDEntryType.TRADE);
+            last.set(MDEntryPx.FIELD, trades.message.get("last").asString());
+            last.set(MDEntrySize.FIELD, trades.message.get("lastSize").asString());
             entries.add(last);
         }
-        final Message snapshot = refresh(MsgType.MARKET_DATA_SNAPSHOT_FULL_REFRESH, entries);
-        snapshot.setString(Symbol.FIELD, symbol);
+        final Outgoing snapshot = refresh(MsgType.MARKET_DATA_SNAPSHOT_FULL_REFRESH, entries);
+        snapshot.set(Symbol.FIELD, symbol);
         return snapshot;
     }
 
-    private Message refresh(final String type, final List<Group> entries)
+    private Outgoing refresh(final String type, final List<Fields> entries)
     {
-        final Message refresh = Reports.message(type);
-        refresh.setString(MDReqID.FIELD, request.id);
-        refresh.setInt(NoMDEntries.FIELD, entries.size());
-        entries.forEach(refresh::addGroupRef);
+        final Outgoing refresh = new Outgoing(type);
+        refresh.set(MDReqID.FIELD, request.id);
+        refresh.set(NoMDEntries.FIELD, entries.size());
+        entries.forEach(entry -> refresh.addEntry(NoMDEntries.FIELD, entry));
         return refresh;
     }
 
-    private Group trade(final JsonNode trade)
+    private Fields trade(final JsonNode trade)
     {
         final char action = switch (trade.get("type").asString())
         {
@@ -194,42 +185,44 @@ final class MarketFeed implements Upstream.Listener
             case "correction" -> MDUpdateAction.CHANGE;
             default -> MDUpdateAction.NEW;
         };
-        final Group entry = increment(action, MDEntryType.TRADE);
+        final Fields entry = new Fields();
+        entry.set(MDUpdateAction.FIELD, action);
         if (MDUpdateAction.DELETE == action)
         {
-            entry.setChar(DeleteReason.FIELD, DeleteReason.CANCELLATION_TRADE_BUST);
+            entry.set(DeleteReason.FIELD, DeleteReason.CANCELLATION_TRADE_BUST);
         }
-        final LocalDateTime time =
-            LocalDateTime.ofInstant(Instant.EPOCH.plusNanos(trade.get("timeNs").asLong()), ZoneOffset.UTC);
-        entry.setString(MDEntryID.FIELD, trade.get("matchId").asString());
-        entry.setString(MDEntryPx.FIELD, trade.get("price").asString());
-        entry.setString(MDEntrySize.FIELD, trade.get("quantity").asString());
-        entry.setUtcDateOnly(MDEntryDate.FIELD, time.toLocalDate());
-        entry.setUtcTimeOnly(MDEntryTime.FIELD, time.toLocalTime(), true);
+        final String[] time = FixTime.text(Instant.EPOCH.plusNanos(trade.get("timeNs").asLong())).split("-");
+        entry.set(MDEntryType.FIELD, MDEntryType.TRADE);
+        entry.set(MDEntryID.FIELD, trade.get("matchId").asString());
+        entry.set(Symbol.FIELD, symbol);
+        entry.set(MDEntryPx.FIELD, trade.get("price").asString());
+        entry.set(MDEntrySize.FIELD, trade.get("quantity").asString());
+        entry.set(MDEntryDate.FIELD, time[0]);
+        entry.set(MDEntryTime.FIELD, time[1]);
         return entry;
     }
 
-    private static Group entry(final char entryType)
+    private static Fields entry(final char entryType)
     {
-        final Group entry = new Group(NoMDEntries.FIELD, MDEntryType.FIELD, ENTRY_TAGS);
-        entry.setChar(MDEntryType.FIELD, entryType);
+        final Fields entry = new Fields();
+        entry.set(MDEntryType.FIELD, entryType);
         return entry;
     }
 
-    private Group increment(final char action, final char entryType)
+    private Fields increment(final char action, final char entryType)
     {
-        final Group entry = new Group(NoMDEntries.FIELD, MDUpdateAction.FIELD, INCREMENT_TAGS);
-        entry.setChar(MDUpdateAction.FIELD, action);
-        entry.setChar(MDEntryType.FIELD, entryType);
-        entry.setString(Symbol.FIELD, symbol);
+        final Fields entry = new Fields();
+        entry.set(MDUpdateAction.FIELD, action);
+        entry.set(MDEntryType.FIELD, entryType);
+        entry.set(Symbol.FIELD, symbol);
         return entry;
     }
 
-    private static Group withLevel(final Group entry, final JsonNode level)
+    private static Fields withLevel(final Fields entry, final JsonNode level)
     {
-        entry.setString(MDEntryPx.FIELD, level.get(0).asString());
-        entry.setString(MDEntrySize.FIELD, level.get(1).asString());
-        entry.setString(NumberOfOrders.FIELD, level.get(2).asString());
+        entry.set(MDEntryPx.FIELD, level.get(0).asString());
+        entry.set(MDEntrySize.FIELD, level.get(1).asString());
+        entry.set(NumberOfOrders.FIELD, level.get(2).asString());
         return entry;
     }
 
@@ -255,7 +248,7 @@ final class MarketFeed implements Upstream.Listener
         }
 
         /** Levels that leave come before those that enter, so the client never has more than its depth. */
-        void update(final List<Group> changes)
+        void update(final List<Fields> changes)
         {
             final Set<BigDecimal> best = best();
             final Set<BigDecimal> prices = new LinkedHashSet<>();
@@ -282,8 +275,8 @@ final class MarketFeed implements Upstream.Listener
                 }
                 else if (null != told.remove(price))
                 {
-                    final Group gone = increment(MDUpdateAction.DELETE, entryType);
-                    gone.setString(MDEntryPx.FIELD, price.toPlainString());
+                    final Fields gone = increment(MDUpdateAction.DELETE, entryType);
+                    gone.set(MDEntryPx.FIELD, price.toPlainString());
                     changes.add(gone);
                 }
             }

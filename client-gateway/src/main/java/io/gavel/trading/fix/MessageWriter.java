@@ -1,67 +1,115 @@
 package io.gavel.trading.fix;
 
-import quickfix.Field;
-import quickfix.FieldMap;
-import quickfix.Message;
+import org.agrona.ExpandableArrayBuffer;
 import quickfix.SessionID;
+import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
+import quickfix.field.PossResend;
+import quickfix.field.SenderCompID;
+import quickfix.field.SendingTime;
+import quickfix.field.TargetCompID;
 
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static io.gavel.trading.fix.Fields.SOH;
 
-/**
- * Writes an application message without groups as the engine would, in one pass. The engine takes several times as
- * long. For one thread.
- */
+/** Writes a session's application messages. The engine takes several times as long. For one thread. */
 final class MessageWriter
 {
-    private static final char SOH = '\001';
+    // The body is written first, as its length goes in front of it.
+    private static final int BODY_OFFSET = 32;
+    private static final int CHECKSUM_DIGITS = 3;
+    private static final char LATIN_1_MAX = 0xFF;
 
+    private final SessionID id;
     private final String begin;
-    private final String sender;
-    private final String target;
-    private final StringBuilder body = new StringBuilder();
+    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private int position;
 
     MessageWriter(final SessionID id)
     {
+        this.id = id;
         begin = "8=" + id.getBeginString() + SOH + "9=";
-        sender = SOH + "49=" + id.getSenderCompID() + SOH + "52=";
-        target = SOH + "56=" + id.getTargetCompID() + SOH;
     }
 
-    /** False for a message that is left to the engine. */
-    static boolean writes(final Message message)
+    byte[] write(final Outgoing message, final int seqNum, final Instant now)
     {
-        return !message.groupKeys().iterator().hasNext();
-    }
-
-    /** The message's own header has its type, and perhaps a route and PossResend. */
-    String write(final Message message, final int seqNum, final Instant now)
-    {
-        body.setLength(0);
-        body.append("35=").append(message.getHeader().getOptionalString(MsgType.FIELD).orElseThrow())
-            .append("\00134=").append(seqNum).append(sender).append(FixTime.text(now)).append(target);
-        append(message.getHeader());
-        append(message);
-        final String text = begin + body.length() + SOH + body;
-        int sum = 0;
-        for (final byte each : text.getBytes(ISO_8859_1))
+        position = BODY_OFFSET;
+        put(MsgType.FIELD, message.type);
+        put(MsgSeqNum.FIELD, Integer.toString(seqNum));
+        put(SenderCompID.FIELD, id.getSenderCompID());
+        put(SendingTime.FIELD, FixTime.text(now));
+        put(TargetCompID.FIELD, id.getTargetCompID());
+        put(message.route.fields());
+        if (message.isPossResend)
         {
-            sum += each;
+            put(PossResend.FIELD, "Y");
         }
-        sum &= 0xFF;
-        return text + "10=" + sum / 100 + sum / 10 % 10 + sum % 10 + SOH;
+        put(message);
+
+        final int bodyEnd = position;
+        final String head = begin + (bodyEnd - BODY_OFFSET) + SOH;
+        final int start = BODY_OFFSET - head.length();
+        position = start;
+        put(head);
+        position = bodyEnd;
+        put("10=000" + SOH);
+        buffer.putNaturalPaddedIntAscii(
+            position - 1 - CHECKSUM_DIGITS, CHECKSUM_DIGITS, checksum(buffer.byteArray(), start, bodyEnd));
+        return Arrays.copyOfRange(buffer.byteArray(), start, position);
     }
 
-    private void append(final FieldMap fields)
+    static int checksum(final byte[] bytes, final int from, final int to)
     {
-        for (final Field<?> field : fields)
+        int sum = 0;
+        for (int i = from; i < to; i++)
         {
-            if (field.getTag() != MsgType.FIELD)
+            sum += bytes[i];
+        }
+        return sum & 0xFF;
+    }
+
+    /** The groups come last, so that no reader takes another field for a part of their last entry. */
+    private void put(final Fields fields)
+    {
+        for (int i = 0; i < fields.size(); i++)
+        {
+            if (fields.entries(fields.tagAt(i)).isEmpty())
             {
-                body.append(field.getTag()).append('=').append(field.getObject()).append(SOH);
+                put(fields.tagAt(i), fields.valueAt(i));
             }
         }
+        for (int i = 0; fields.hasGroups() && i < fields.size(); i++)
+        {
+            final List<Fields> entries = fields.entries(fields.tagAt(i));
+            if (!entries.isEmpty())
+            {
+                put(fields.tagAt(i), fields.valueAt(i));
+                entries.forEach(this::put);
+            }
+        }
+    }
+
+    private void put(final int tag, final String value)
+    {
+        position += buffer.putNaturalIntAscii(position, tag);
+        buffer.putByte(position++, (byte)'=');
+        put(value);
+        buffer.putByte(position++, (byte)SOH);
+    }
+
+    private void put(final String text)
+    {
+        buffer.checkLimit(position + text.length());
+        final byte[] bytes = buffer.byteArray();
+        final int offset = position;
+        for (int i = 0; i < text.length(); i++)
+        {
+            final char each = text.charAt(i);
+            bytes[offset + i] = (byte)(each <= LATIN_1_MAX ? each : '?');
+        }
+        position += text.length();
     }
 }

@@ -140,7 +140,7 @@ final class OrderEntry
             case MsgType.NEW_ORDER_SINGLE -> place(request, deadline);
             case MsgType.ORDER_CANCEL_REQUEST -> cancel(request, deadline);
             case MsgType.ORDER_CANCEL_REPLACE_REQUEST -> replace(request, deadline);
-            default -> Mapping.SHORT_SALE.find(request.message()) != null ?
+            default -> Mapping.SHORT_SALE.find(request.body()) != null ?
                 cancelShortSales(request, deadline) : massCancel(request, deadline);
         };
         return sent.handle((answer, failure) -> outcome(request, answer, failure, afterSeq))
@@ -255,7 +255,7 @@ final class OrderEntry
 
     private OrderParties parties(final Request request)
     {
-        return new PartyFields(request.message(), true).checked();
+        return new PartyFields(request.body(), true).checked();
     }
 
     private OrderTerms terms(final Request request)

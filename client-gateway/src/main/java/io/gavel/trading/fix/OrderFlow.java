@@ -21,12 +21,10 @@ import io.gavel.trading.service.TradingService;
 import io.gavel.venue.Epochs;
 import org.agrona.CloseHelper;
 import org.agrona.collections.Long2ObjectHashMap;
-import quickfix.Message;
 import quickfix.field.BusinessRejectReason;
 import quickfix.field.ClOrdID;
 import quickfix.field.ExecRefID;
 import quickfix.field.MsgType;
-import quickfix.field.PossResend;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -219,20 +217,20 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
             store.get(Mark.REPORTED_SEQ) : position.everReportedSeq();
     }
 
-    void take(final Message message)
+    void take(final Incoming message)
     {
-        add(new Request(store.addRequest(message.toRawString()), message, awaitsResends()));
+        add(new Request(store.addRequest(message.text()), message, awaitsResends()));
     }
 
     /** Takes a request that is not to be executed, unless a former owner has. */
-    void refuse(final Message message, final Message reject)
+    void refuse(final Incoming message, final Outgoing reject)
     {
         if (awaitsResends())
         {
             take(message);
             return;
         }
-        final Request request = new Request(store.addRequest(message.toRawString()), message, false);
+        final Request request = new Request(store.addRequest(message.text()), message, false);
         count(request, 1);
         onOutcome(request, new Outcome(null, reject).withVerdict(new Refusal(RejectReason.NOT_PERMITTED, 0)));
     }
@@ -253,7 +251,7 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
     private void count(final Request request, final int change)
     {
         unanswered += change;
-        unansweredBytes += change * request.message().toRawString().length();
+        unansweredBytes += change * request.message().text().length();
         massRequests += request.isMass() ? change : 0;
     }
 
@@ -428,12 +426,9 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
             final Replied next = replied.remove();
             for (final Outcome.Reply reply : next.outcome.replies())
             {
-                if (isOfFormerOwner(next.request))
-                {
-                    reply.message().getHeader().setBoolean(PossResend.FIELD, true);
-                }
+                reply.message().isPossResend = isOfFormerOwner(next.request);
                 final Route ofOrder = reply.order() == null ? Route.NONE : own.route(reply.order());
-                link.send(next.request.route().or(ofOrder).address(reply.message()));
+                link.send(reply.message().via(next.request.route().or(ofOrder)));
             }
             onAnswered(next.request);
         }
@@ -472,17 +467,14 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
     private void send(final Attributed attributed, final Request request)
     {
         final ExecutionReport event = attributed.execution().report();
-        final Message report = reports.execution(attributed, request);
+        final Outgoing report = reports.execution(attributed, request);
         if (event.execType() == ExecType.TRADE_CANCEL || event.execType() == ExecType.TRADE_CORRECT)
         {
-            entry.answers.reversed(event).ifPresent(execId -> report.setString(ExecRefID.FIELD, execId.toString()));
+            entry.answers.reversed(event).ifPresent(execId -> report.set(ExecRefID.FIELD, execId));
         }
-        if (event.eventSeq() <= store.get(Mark.REPLAYED_SEQ))
-        {
-            report.getHeader().setBoolean(PossResend.FIELD, true);
-        }
+        report.isPossResend = event.eventSeq() <= store.get(Mark.REPLAYED_SEQ);
         final Route route = own.route(attributed);
-        link.send((request == null ? route : request.route().or(route)).address(report));
+        link.send(report.via(request == null ? route : request.route().or(route)));
         if (!link.definition().isDropCopy)
         {
             own.onReported(attributed);

@@ -17,8 +17,6 @@ import io.gavel.trading.service.OrderId;
 import io.gavel.trading.service.OrderRequest;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
-import quickfix.FieldMap;
-import quickfix.Message;
 import quickfix.field.CashOrderQty;
 import quickfix.field.ClOrdID;
 import quickfix.field.Currency;
@@ -61,6 +59,7 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
     private static final Set<String> TYPES_WITHOUT_PRICE = Set.of("1", "3", "J", Request.MARKET_ON_CLOSE);
     private static final Set<String> TYPES_WITHOUT_STOP =
         Set.of("1", "2", Request.MARKET_ON_CLOSE, Request.LIMIT_ON_CLOSE);
+    private static final Set<String> TYPES_ON_CLOSE = Set.of(Request.MARKET_ON_CLOSE, Request.LIMIT_ON_CLOSE);
     private static final String ALL_OR_NONE = "G";
     // Each allows what the venue need not do, or forbids what it never does, such as to route or to adjust an order.
     private static final Set<String> USUAL_INSTRUCTIONS =
@@ -72,7 +71,7 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
         RejectReason reason = RejectReason.INVALID_SIDE;
         try
         {
-            Mapping.SIDE.read(message());
+            Mapping.SIDE.read(body());
             if (request.is(MsgType.NEW_ORDER_SINGLE) || request.is(MsgType.ORDER_CANCEL_REPLACE_REQUEST))
             {
                 reason = RejectReason.INVALID_ORD_TYPE;
@@ -82,7 +81,7 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
                 reason = RejectReason.INVALID_POST_ONLY;
                 postOnly();
                 reason = RejectReason.INVALID_PARTIES;
-                new PartyFields(message(), false).checked();
+                new PartyFields(body(), false).checked();
                 reason = RejectReason.UNKNOWN_INSTRUMENT;
                 final Listing instrument = instrument();
                 reason = RejectReason.INVALID_QUANTITY;
@@ -107,7 +106,7 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
             new OrderRequest().following(Convention.AMOUNT_BEFORE_FEE, Convention.FUNDS_REQUIRED);
         order.clOrdId = text(ClOrdID.FIELD);
         order.symbol = text(Symbol.FIELD);
-        order.side = Mapping.SIDE.read(message());
+        order.side = Mapping.SIDE.read(body());
         order.ordType = ordType();
         order.timeInForce = timeInForce();
         order.orderQty = decimal(OrderQty.FIELD);
@@ -116,12 +115,12 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
         order.stopPrice = stopPrice();
         order.stopLimitPrice = decimal(UserTags.STOP_LIMIT_PX);
         order.trail = decimal(UserTags.TRAIL_PX);
-        order.trailBps = message().getOptionalString(UserTags.TRAIL_BPS).map(Integer::valueOf).orElse(null);
+        order.trailBps = body().find(UserTags.TRAIL_BPS).map(Integer::valueOf).orElse(null);
         order.displayQty = displayQty(false);
         order.minQty = decimal(MinQty.FIELD);
         order.expireTime = expireTime();
-        order.selfTradePrevention = Mapping.SELF_TRADE_PREVENTION.read(message());
-        order.selfTradeScope = Mapping.SELF_TRADE_SCOPE.read(message());
+        order.selfTradePrevention = Mapping.SELF_TRADE_PREVENTION.read(body());
+        order.selfTradeScope = Mapping.SELF_TRADE_SCOPE.read(body());
         order.takeProfitPrice = decimal(UserTags.TAKE_PROFIT_PX);
         order.stopLossPrice = decimal(UserTags.STOP_LOSS_PX);
         order.stopLossLimitPrice = decimal(UserTags.STOP_LOSS_LIMIT_PX);
@@ -134,7 +133,7 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
     ReplaceOrder replace(final OrderId id, final OrderRecord recorded)
     {
         final ExecutionReport order = recorded.last();
-        expect(order.symbol().equals(text(Symbol.FIELD)) && order.side() == Mapping.SIDE.read(message()) &&
+        expect(order.symbol().equals(text(Symbol.FIELD)) && order.side() == Mapping.SIDE.read(body()) &&
             (timeInForce() == null || timeInForce() == order.timeInForce()) && keepsTypeOf(order),
             "a replace can't change Symbol, Side, OrdType or TimeInForce");
         expect(request.accountId() == 0 || request.accountId() == order.accountId(),
@@ -151,12 +150,12 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
             .price(decimal(Price.FIELD)).stopPrice(stopPrice()).expireTime(expireTime())
             .displayQuantity(Objects.requireNonNullElse(displayQty(isIceberg), BigDecimal.ZERO));
         if (postOnly() != null && (recorded.terms().postOnly() == null ||
-            message().isSetField(UserTags.POST_ONLY_REPRICE) && postOnly() != recorded.terms().postOnly()))
+            body().has(UserTags.POST_ONLY_REPRICE) && postOnly() != recorded.terms().postOnly()))
         {
             replace.postOnly(postOnly());
         }
-        final SelfTradePrevention prevention = Mapping.SELF_TRADE_PREVENTION.read(message());
-        final SelfTradeScope scope = Mapping.SELF_TRADE_SCOPE.read(message());
+        final SelfTradePrevention prevention = Mapping.SELF_TRADE_PREVENTION.read(body());
+        final SelfTradeScope scope = Mapping.SELF_TRADE_SCOPE.read(body());
         if (prevention != null || scope != null)
         {
             replace.selfTradePrevention(prevention, scope == null ? SelfTradeScope.ACCOUNT : scope);
@@ -184,8 +183,8 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
                 currency.equals(instrument.base().symbol()) && decimal(CashOrderQty.FIELD) == null,
                 "Currency (15): expected " + instrument.quote().symbol());
         }
-        final Instant start = Request.time(message(), EffectiveTime.FIELD);
-        expect(start == null || !start.isAfter(Request.time(message().getHeader(), SendingTime.FIELD)),
+        final Instant start = Request.time(body(), EffectiveTime.FIELD);
+        expect(start == null || !start.isAfter(Request.time(request.message().header(), SendingTime.FIELD)),
             "EffectiveTime (168) after SendingTime is not supported: send the order when it is to work");
     }
 
@@ -195,16 +194,16 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
         {
             case Request.MARKET_ON_CLOSE -> OrdType.MARKET;
             case Request.LIMIT_ON_CLOSE -> OrdType.LIMIT;
-            default -> Mapping.ORD_TYPE.read(message());
+            default -> Mapping.ORD_TYPE.read(body());
         };
-        return type == OrdType.LIMIT && message().isSetField(UserTags.OCO_STOP_PX) ? OrdType.ONE_CANCELS_OTHER :
+        return type == OrdType.LIMIT && body().has(UserTags.OCO_STOP_PX) ? OrdType.ONE_CANCELS_OTHER :
             type == OrdType.MARKET_IF_TOUCHED && decimal(Price.FIELD) != null ? OrdType.LIMIT_IF_TOUCHED : type;
     }
 
     private TimeInForce timeInForce()
     {
-        final TimeInForce given = Mapping.TIME_IN_FORCE.read(message());
-        if (!List.of(Request.MARKET_ON_CLOSE, Request.LIMIT_ON_CLOSE).contains(text(Mapping.ORD_TYPE.tag)))
+        final TimeInForce given = Mapping.TIME_IN_FORCE.read(body());
+        if (!TYPES_ON_CLOSE.contains(text(Mapping.ORD_TYPE.tag)))
         {
             return given;
         }
@@ -219,9 +218,9 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
         final String date = text(ExpireDate.FIELD);
         if (date == null)
         {
-            return Request.time(message(), ExpireTime.FIELD);
+            return Request.time(body(), ExpireTime.FIELD);
         }
-        expect(!message().isSetField(ExpireTime.FIELD), "expected ExpireDate (432) or ExpireTime (126), not both");
+        expect(!body().has(ExpireTime.FIELD), "expected ExpireDate (432) or ExpireTime (126), not both");
         try
         {
             return dayEnds.apply(instrument()).end(LocalDate.parse(date, DateTimeFormatter.BASIC_ISO_DATE));
@@ -283,7 +282,7 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
     /** Null also for a zero in a field that the order has no use for: some systems fill in every field. */
     private BigDecimal decimal(final int tag)
     {
-        final BigDecimal value = decimal(message(), tag);
+        final BigDecimal value = decimal(body(), tag);
         return value != null && value.signum() == 0 && isUnused(tag) ? null : value;
     }
 
@@ -293,18 +292,18 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
         return switch (tag)
         {
             case Price.FIELD -> TYPES_WITHOUT_PRICE.contains(type);
-            case StopPx.FIELD -> TYPES_WITHOUT_STOP.contains(type) || message().isSetField(UserTags.TRAIL_PX) ||
-                message().isSetField(UserTags.TRAIL_BPS);
-            case OrderQty.FIELD -> request.is(MsgType.NEW_ORDER_SINGLE) && message().isSetField(CashOrderQty.FIELD);
-            case CashOrderQty.FIELD -> message().isSetField(OrderQty.FIELD);
+            case StopPx.FIELD -> TYPES_WITHOUT_STOP.contains(type) || body().has(UserTags.TRAIL_PX) ||
+                body().has(UserTags.TRAIL_BPS);
+            case OrderQty.FIELD -> request.is(MsgType.NEW_ORDER_SINGLE) && body().has(CashOrderQty.FIELD);
+            case CashOrderQty.FIELD -> body().has(OrderQty.FIELD);
             case MinQty.FIELD -> request.is(MsgType.NEW_ORDER_SINGLE);
             default -> false;
         };
     }
 
-    static BigDecimal decimal(final FieldMap fields, final int tag)
+    static BigDecimal decimal(final Fields fields, final int tag)
     {
-        final String text = fields.getOptionalString(tag).orElse(null);
+        final String text = fields.text(tag);
         // Dividing takes the square of the length.
         expect(text == null || text.length() <= DECIMAL_LENGTH_MAX, "expected numbers of at most 40 characters");
         return text == null ? null : Asset.decimal(text, "tag " + tag);
@@ -320,8 +319,8 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
         return request.text(tag);
     }
 
-    private Message message()
+    private Fields body()
     {
-        return request.message();
+        return request.body();
     }
 }

@@ -2,7 +2,6 @@ package io.gavel.trading.fix;
 
 import io.gavel.trading.fix.Reports.Refusal;
 import io.gavel.trading.records.Attributed;
-import quickfix.Message;
 
 import java.util.List;
 
@@ -16,7 +15,7 @@ import java.util.List;
 record Outcome(long eventSeq, List<Reply> replies, Refusal verdict)
 {
     /** @param order whose status the message tells; null for none. */
-    record Reply(Message message, Attributed order)
+    record Reply(Outgoing message, Attributed order)
     {
     }
 
@@ -25,7 +24,7 @@ record Outcome(long eventSeq, List<Reply> replies, Refusal verdict)
         this(eventSeq, List.of(), null);
     }
 
-    Outcome(final Attributed order, final Message message)
+    Outcome(final Attributed order, final Outgoing message)
     {
         this(List.of(new Reply(message, order)));
     }

@@ -5,9 +5,6 @@ import io.gavel.venue.OrderParties.Capacity;
 import io.gavel.venue.OrderParties.Kind;
 import io.gavel.venue.OrderParties.Party;
 import io.gavel.venue.OrderParties.Term;
-import quickfix.FieldMap;
-import quickfix.Group;
-import quickfix.Message;
 import quickfix.field.NoPartyIDs;
 import quickfix.field.OrderRestrictions;
 import quickfix.field.PartyID;
@@ -69,7 +66,7 @@ final class PartyFields
     }
 
     /** Reads an order or a replace. A venue that does not know parties yet takes no offers. */
-    PartyFields(final Message message, final boolean takesOffers)
+    PartyFields(final Fields message, final boolean takesOffers)
     {
         this.takesOffers = takesOffers;
         if (Mapping.SHORT_SALE.find(message) != null)
@@ -78,18 +75,18 @@ final class PartyFields
         }
         for (final Role role : ROLES)
         {
-            message.getOptionalString(role.userTag)
+            message.find(role.userTag)
                 .ifPresent(code -> demand("tag " + role.userTag, to -> role.add(to, Party.parse(code))));
         }
-        if (message.isSetField(NoPartyIDs.FIELD))
+        for (final Fields entry : message.entries(NoPartyIDs.FIELD))
         {
-            message.getGroups(NoPartyIDs.FIELD).forEach(this::readParty);
+            readParty(entry);
         }
         readCapacity(message, Mapping.CAPACITY);
         readCapacity(message, Mapping.RULE_80A);
         readAttributes(message);
         readRestrictions(message);
-        message.getOptionalString(ORIGINATION).ifPresent(value -> notRecorded.add(ORIGINATION + ":" + value));
+        message.find(ORIGINATION).ifPresent(value -> notRecorded.add(ORIGINATION + ":" + value));
     }
 
     /** Those that could be read. */
@@ -106,16 +103,16 @@ final class PartyFields
     }
 
     /** Lists what was passed over. An engine that uses only the standard's fields gets no such tag unasked. */
-    void tellNotRecorded(final Message answer, final boolean isAsked)
+    void tellNotRecorded(final Fields answer, final boolean isAsked)
     {
         if ((isAsked || hasDemands) && !notRecorded.isEmpty())
         {
-            answer.setString(UserTags.NOT_RECORDED,
+            answer.set(UserTags.NOT_RECORDED,
                 notRecorded.stream().distinct().limit(LISTED_MAX).collect(Collectors.joining(" ")));
         }
     }
 
-    private void readParty(final Group entry)
+    private void readParty(final Fields entry)
     {
         final String number = text(entry, PartyRole.FIELD);
         final String id = text(entry, PartyID.FIELD);
@@ -125,7 +122,7 @@ final class PartyFields
             final Kind kind = Mapping.PARTY_KIND.find(entry);
             demand("PartyRole (452) " + number,
                 to -> role.add(to, kind == null ? Party.parse(id) : new Party(Party.parse(id).code(), kind)));
-            if (kind == null && entry.isSetField(Mapping.PARTY_KIND.tag))
+            if (kind == null && entry.has(Mapping.PARTY_KIND.tag))
             {
                 notRecorded.add(Mapping.PARTY_KIND.tag + ":" + text(entry, Mapping.PARTY_KIND.tag));
             }
@@ -136,9 +133,9 @@ final class PartyFields
         }
     }
 
-    private void readCapacity(final Message message, final Mapping<Capacity> field)
+    private void readCapacity(final Fields message, final Mapping<Capacity> field)
     {
-        if (message.isSetField(field.tag))
+        if (message.has(field.tag))
         {
             final Capacity capacity = field.find(message);
             final boolean fits = capacity != null && (parties.capacity() == null || parties.capacity() == capacity);
@@ -146,11 +143,11 @@ final class PartyFields
         }
     }
 
-    private void readAttributes(final Message message)
+    private void readAttributes(final Fields message)
     {
-        message.getOptionalString(UserTags.ALGORITHMIC)
+        message.find(UserTags.ALGORITHMIC)
             .ifPresent(flag -> demand("tag " + UserTags.ALGORITHMIC, to -> marked(to, flag)));
-        for (final Group entry : message.isSetField(ATTRIBUTES) ? message.getGroups(ATTRIBUTES) : List.<Group>of())
+        for (final Fields entry : message.entries(ATTRIBUTES))
         {
             if (ALGORITHMIC_ORDER.equals(text(entry, ATTRIBUTE_TYPE)))
             {
@@ -165,7 +162,7 @@ final class PartyFields
                 notRecorded.add(ATTRIBUTE_TYPE + ":" + text(entry, ATTRIBUTE_TYPE));
             }
         }
-        message.getOptionalString(ATTRIBUTE_TYPES).ifPresent(
+        message.find(ATTRIBUTE_TYPES).ifPresent(
             types -> Stream.of(types.strip().split(" +")).forEach(type -> offerAttribute(ATTRIBUTE_TYPES, type)));
     }
 
@@ -184,9 +181,9 @@ final class PartyFields
         }
     }
 
-    private void readRestrictions(final Message message)
+    private void readRestrictions(final Fields message)
     {
-        if (message.isSetField(OrderRestrictions.FIELD))
+        if (message.has(OrderRestrictions.FIELD))
         {
             for (final String value : text(message, OrderRestrictions.FIELD).split(" "))
             {
@@ -240,7 +237,7 @@ final class PartyFields
      * @param isMifid whether the reader knows the source P, the role 122 and the tags 2376 and 2593. The standard's
      *                dictionaries of these versions don't.
      */
-    static void write(final OrderParties parties, final Message report, final FixVersion version, final boolean isMifid)
+    static void write(final OrderParties parties, final Fields report, final FixVersion version, final boolean isMifid)
     {
         if (parties.isEmpty())
         {
@@ -253,43 +250,43 @@ final class PartyFields
             final Party party = role.getter.apply(parties);
             if (party != null)
             {
-                report.setString(role.userTag, party.toString());
+                report.set(role.userTag, party.toString());
                 if (isMifid || version != FixVersion.FIX42 && role != DECISION_MAKER)
                 {
-                    report.addGroup(entry(role, party, version, isMifid));
+                    report.addEntry(NoPartyIDs.FIELD, entry(role, party, version, isMifid));
                 }
             }
         }
         if (parties.has(Term.ALGORITHMIC))
         {
-            report.setBoolean(UserTags.ALGORITHMIC, parties.isAlgorithmic());
+            report.set(UserTags.ALGORITHMIC, parties.isAlgorithmic());
             if (version == FixVersion.FIX50SP2)
             {
-                report.setString(OrderRestrictions.FIELD, parties.isAlgorithmic() ? "E" : "D");
+                report.set(OrderRestrictions.FIELD, parties.isAlgorithmic() ? "E" : "D");
             }
             if (isMifid)
             {
-                final Group attribute = new Group(ATTRIBUTES, ATTRIBUTE_TYPE);
-                attribute.setString(ATTRIBUTE_TYPE, ALGORITHMIC_ORDER);
-                attribute.setBoolean(ATTRIBUTE_VALUE, parties.isAlgorithmic());
-                report.addGroup(attribute);
+                final Fields attribute = new Fields();
+                attribute.set(ATTRIBUTE_TYPE, ALGORITHMIC_ORDER);
+                attribute.set(ATTRIBUTE_VALUE, parties.isAlgorithmic());
+                report.addEntry(ATTRIBUTES, attribute);
             }
         }
     }
 
-    private static Group entry(final Role role, final Party party, final FixVersion version, final boolean isMifid)
+    private static Fields entry(final Role role, final Party party, final FixVersion version, final boolean isMifid)
     {
-        final Group entry = new Group(NoPartyIDs.FIELD, PartyID.FIELD);
+        final Fields entry = new Fields();
         final boolean isWord = !isMifid && party.code() <= Party.NORE.code();
-        entry.setString(PartyID.FIELD, isWord ? party.toString() : Long.toString(party.code()));
-        entry.setString(PartyIDSource.FIELD, isMifid ? SHORT_CODE : PROPRIETARY);
-        entry.setString(PartyRole.FIELD, role.number);
+        entry.set(PartyID.FIELD, isWord ? party.toString() : Long.toString(party.code()));
+        entry.set(PartyIDSource.FIELD, isMifid ? SHORT_CODE : PROPRIETARY);
+        entry.set(PartyRole.FIELD, role.number);
         Mapping.PARTY_KIND.write(entry, isMifid ? party.kind() : null, version);
         return entry;
     }
 
-    private static String text(final FieldMap fields, final int tag)
+    private static String text(final Fields fields, final int tag)
     {
-        return fields.getOptionalString(tag).orElse("");
+        return fields.text(tag, "");
     }
 }

@@ -2,7 +2,6 @@ package io.gavel.trading.fix;
 
 import io.gavel.trading.fix.SessionStore.Mark;
 import io.gavel.venue.Epochs;
-import quickfix.Message;
 
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,7 +12,7 @@ final class ReportPosition
     private final SessionStore store;
     private final Epochs epochs;
     // Of a restore, until it is sent. The store stays in its old epoch until then, so no crash can drop it.
-    private Message notice;
+    private Outgoing notice;
 
     /** Takes the store into the venue's epoch. The ExecID is the broker's last, or below 0. */
     ReportPosition(final SessionStore store, final Epochs epochs, final long lastExecId)
@@ -52,9 +51,9 @@ final class ReportPosition
     }
 
     /** Tells the broker what a restore has lost. It is given once, and has to be sent at once. */
-    Optional<Message> takeNotice()
+    Optional<Outgoing> takeNotice()
     {
-        final Optional<Message> due = Optional.ofNullable(notice);
+        final Optional<Outgoing> due = Optional.ofNullable(notice);
         due.ifPresent(_ -> storeEpoch());
         notice = null;
         return due;

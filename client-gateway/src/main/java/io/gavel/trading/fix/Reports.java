@@ -15,9 +15,6 @@ import io.gavel.trading.records.Attributed;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.Terms;
 import io.gavel.venue.Epochs;
-import quickfix.FieldMap;
-import quickfix.Group;
-import quickfix.Message;
 import quickfix.field.Account;
 import quickfix.field.AvgPx;
 import quickfix.field.BusinessRejectReason;
@@ -119,70 +116,63 @@ final class Reports
         isMifid = isAsked;
     }
 
-    static Message message(final String type)
-    {
-        final Message message = new Message();
-        message.getHeader().setString(MsgType.FIELD, type);
-        return message;
-    }
-
     /** The report of an event, which answers a request unless that is null. */
-    Message execution(final Attributed attributed, final Request request)
+    Outgoing execution(final Attributed attributed, final Request request)
     {
         final ExecutionReport event = attributed.execution().report();
         // A change that came by another way, and kept the ClOrdID, answers no replace request.
         final boolean isUnsolicited = event.execType() == ExecType.REPLACED &&
             (event.origClOrdId().isEmpty() || event.origClOrdId().equals(event.clOrdId()));
-        final Message report = order(
+        final Outgoing report = order(
             attributed, isUnsolicited ? ExecType.RESTATED : event.execType(), Long.toString(event.execId()));
         setTime(report, TransactTime.FIELD, Instant.ofEpochSecond(0, event.timeNs()));
         if (request != null && request.is(MsgType.ORDER_CANCEL_REQUEST))
         {
             echo(request, report, ClOrdID.FIELD);
-            report.setString(OrigClOrdID.FIELD, event.clOrdId());
+            report.set(OrigClOrdID.FIELD, event.clOrdId());
         }
         else if (!event.origClOrdId().isEmpty() && !isUnsolicited)
         {
-            report.setString(OrigClOrdID.FIELD, event.origClOrdId());
+            report.set(OrigClOrdID.FIELD, event.origClOrdId());
         }
         final boolean hasParties = !attributed.parties().isEmpty();
         if ((hasParties || isMifid) && request != null && !request.is(MsgType.ORDER_CANCEL_REQUEST))
         {
-            new PartyFields(request.message(), hasParties).tellNotRecorded(report, isMifid);
+            new PartyFields(request.body(), hasParties).tellNotRecorded(report, isMifid);
         }
         if (event.matchId() != 0)
         {
-            report.setString(UserTags.MATCH_ID, Long.toString(event.matchId()));
-            report.setDecimal(LastPx.FIELD, event.lastPx());
-            report.setDecimal(LastQty.FIELD, event.lastQty());
-            report.setDecimal(Commission.FIELD, event.fee());
-            report.setChar(CommType.FIELD, CommType.ABSOLUTE);
+            report.set(UserTags.MATCH_ID, Long.toString(event.matchId()));
+            report.set(LastPx.FIELD, event.lastPx());
+            report.set(LastQty.FIELD, event.lastQty());
+            report.set(Commission.FIELD, event.fee());
+            report.set(CommType.FIELD, CommType.ABSOLUTE);
             Mapping.LIQUIDITY.write(report, event.liquidity(), version);
         }
         if (event.execType() == ExecType.RESTATED)
         {
-            report.setInt(ExecRestatementReason.FIELD, ExecRestatementReason.PARTIAL_DECLINE_OF_ORDERQTY);
+            report.set(ExecRestatementReason.FIELD, ExecRestatementReason.PARTIAL_DECLINE_OF_ORDERQTY);
         }
         else if (isUnsolicited)
         {
-            report.setInt(ExecRestatementReason.FIELD, ExecRestatementReason.VERBAL_CHANGE);
+            report.set(ExecRestatementReason.FIELD, ExecRestatementReason.VERBAL_CHANGE);
         }
         else if (event.execType() == ExecType.TRIGGERED && version != FixVersion.FIX50SP2)
         {
-            report.setInt(ExecRestatementReason.FIELD, ExecRestatementReason.BROKER_OPTION);
-            report.setString(Text.FIELD, "triggered");
+            report.set(ExecRestatementReason.FIELD, ExecRestatementReason.BROKER_OPTION);
+            report.set(Text.FIELD, "triggered");
         }
         return report;
     }
 
-    Message status(final Request request, final Attributed newest)
+    Outgoing status(final Request request, final Attributed newest)
     {
-        final Message report = order(newest, ExecType.ORDER_STATUS, STATUS_EXEC_ID);
+        final Outgoing report = order(newest, ExecType.ORDER_STATUS, STATUS_EXEC_ID);
         echo(request, report, OrdStatusReqID.FIELD, MassStatusReqID.FIELD);
         // The order may have been replaced since it had the id that is asked for.
         request.given(ClOrdID.FIELD).filter(asked -> !asked.equals(newest.order().last().clOrdId()))
             .filter(asked -> request.target().clOrdId() != null)
-            .ifPresent(asked -> report.setString(OrigClOrdID.FIELD, asked));
+            .ifPresent(asked -> report.set(OrigClOrdID.FIELD, asked));
         return report;
     }
 
@@ -193,27 +183,27 @@ final class Reports
             orders.stream().map(order -> new Reply(status(request, order), order)).toList();
         for (int i = 0; i < all.size(); i++)
         {
-            all.get(i).message().setInt(TotNumReports.FIELD, orders.size());
-            all.get(i).message().setBoolean(LastRptRequested.FIELD, i == all.size() - 1);
+            all.get(i).message().set(TotNumReports.FIELD, orders.size());
+            all.get(i).message().set(LastRptRequested.FIELD, i == all.size() - 1);
         }
         return all;
     }
 
-    Message massCancelled(final Request request, final long eventSeq)
+    Outgoing massCancelled(final Request request, final long eventSeq)
     {
-        final Message report = message(MsgType.ORDER_MASS_CANCEL_REPORT);
+        final Outgoing report = new Outgoing(MsgType.ORDER_MASS_CANCEL_REPORT);
         echo(request, report, ClOrdID.FIELD, MassCancelRequestType.FIELD, Symbol.FIELD, Mapping.SIDE.tag);
-        report.setString(OrderID.FIELD, execId(request, eventSeq));
+        report.set(OrderID.FIELD, execId(request, eventSeq));
         if (version == FixVersion.FIX50SP2)
         {
-            report.setString(MassActionReportID.FIELD, execId(request, eventSeq));
+            report.set(MassActionReportID.FIELD, execId(request, eventSeq));
         }
-        report.setString(MassCancelResponse.FIELD, request.text(MassCancelRequestType.FIELD));
+        report.set(MassCancelResponse.FIELD, request.text(MassCancelRequestType.FIELD));
         return report;
     }
 
     /** The refusal of any request. {@code order} is the one that it names, or null. */
-    Message refused(final Request request, final Refusal refusal, final Attributed order)
+    Outgoing refused(final Request request, final Refusal refusal, final Attributed order)
     {
         return switch (request.type())
         {
@@ -221,9 +211,9 @@ final class Reports
                 cancelReject(request, refusal, order == null ? null : order.order());
             case MsgType.ORDER_MASS_CANCEL_REQUEST ->
             {
-                final Message report = massCancelled(request, refusal.eventSeq);
-                report.setChar(MassCancelResponse.FIELD, '0');
-                report.setInt(MassCancelRejectReason.FIELD, refusal.reason == RejectReason.UNKNOWN_INSTRUMENT ?
+                final Outgoing report = massCancelled(request, refusal.eventSeq);
+                report.set(MassCancelResponse.FIELD, '0');
+                report.set(MassCancelRejectReason.FIELD, refusal.reason == RejectReason.UNKNOWN_INSTRUMENT ?
                     MassCancelRejectReason.INVALID_OR_UNKNOWN_SECURITY :
                     MassCancelRejectReason.MASS_CANCEL_NOT_SUPPORTED);
                 yield explained(report, refusal);
@@ -234,48 +224,48 @@ final class Reports
         };
     }
 
-    Message businessReject(final Message request, final int reason, final String text)
+    Outgoing businessReject(final Incoming request, final int reason, final String text)
     {
-        final Message reject = message(MsgType.BUSINESS_MESSAGE_REJECT);
-        reject.setString(RefSeqNum.FIELD, request.getHeader().getOptionalString(MsgSeqNum.FIELD).orElseThrow());
-        reject.setString(RefMsgType.FIELD, request.getHeader().getOptionalString(MsgType.FIELD).orElseThrow());
+        final Outgoing reject = new Outgoing(MsgType.BUSINESS_MESSAGE_REJECT);
+        reject.set(RefSeqNum.FIELD, request.header().text(MsgSeqNum.FIELD));
+        reject.set(RefMsgType.FIELD, request.type());
         final boolean isKnown = version.dictionary().isFieldValue(BusinessRejectReason.FIELD, Integer.toString(reason));
-        reject.setInt(BusinessRejectReason.FIELD, isKnown ? reason : BusinessRejectReason.OTHER);
-        reject.setString(Text.FIELD, text);
-        return Route.backTo(request).address(reject);
+        reject.set(BusinessRejectReason.FIELD, isKnown ? reason : BusinessRejectReason.OTHER);
+        reject.set(Text.FIELD, text);
+        return reject.via(Route.backTo(request));
     }
 
-    private Message cancelReject(final Request request, final Refusal refusal, final OrderRecord order)
+    private Outgoing cancelReject(final Request request, final Refusal refusal, final OrderRecord order)
     {
-        final Message reject = message(MsgType.ORDER_CANCEL_REJECT);
+        final Outgoing reject = new Outgoing(MsgType.ORDER_CANCEL_REJECT);
         echo(request, reject, ClOrdID.FIELD, OrigClOrdID.FIELD);
-        reject.setString(OrderID.FIELD, orderId(order));
+        reject.set(OrderID.FIELD, orderId(order));
         if (order != null && order.orderId() > 0 && !order.last().clOrdId().isEmpty())
         {
-            reject.setString(OrigClOrdID.FIELD, order.last().clOrdId());
+            reject.set(OrigClOrdID.FIELD, order.last().clOrdId());
         }
         Mapping.ORD_STATUS.write(
             reject, order == null ? OrdStatus.REJECTED : order.standing().last().ordStatus(), version);
         if (order == null && refusal.reason == RejectReason.SHARD_NOT_READY)
         {
-            reject.setChar(Mapping.ORD_STATUS.tag, quickfix.field.OrdStatus.PENDING_NEW);
+            reject.set(Mapping.ORD_STATUS.tag, quickfix.field.OrdStatus.PENDING_NEW);
         }
-        reject.setChar(CxlRejResponseTo.FIELD, request.is(MsgType.ORDER_CANCEL_REQUEST) ?
+        reject.set(CxlRejResponseTo.FIELD, request.is(MsgType.ORDER_CANCEL_REQUEST) ?
             CxlRejResponseTo.ORDER_CANCEL_REQUEST : CxlRejResponseTo.ORDER_CANCEL_REPLACE_REQUEST);
         if (refusal.reason == RejectReason.UNKNOWN_ORDER && order != null && !order.isOpen())
         {
-            reject.setInt(CxlRejReason.FIELD, CxlRejReason.TOO_LATE_TO_CANCEL);
+            reject.set(CxlRejReason.FIELD, CxlRejReason.TOO_LATE_TO_CANCEL);
             return explained(reject, new Refusal(refusal.reason, "the order is no longer open", refusal.eventSeq));
         }
-        reject.setInt(CxlRejReason.FIELD, CxlRejReason.BROKER_EXCHANGE_OPTION);
+        reject.set(CxlRejReason.FIELD, CxlRejReason.BROKER_EXCHANGE_OPTION);
         Mapping.CXL_REJ_REASON.write(reject, refusal.reason, version);
         return explained(reject, refusal);
     }
 
     /** The refusal of a request with the ClOrdID of an order. Brokers take its status for that order's. */
-    private Message besideOrder(final Request request, final Refusal refusal, final Attributed order)
+    private Outgoing besideOrder(final Request request, final Refusal refusal, final Attributed order)
     {
-        final Message report = request.is(MsgType.NEW_ORDER_SINGLE) ?
+        final Outgoing report = request.is(MsgType.NEW_ORDER_SINGLE) ?
             order(order, ExecType.REJECTED, rejectionId(request, refusal.eventSeq)) : status(request, order);
         echo(request, report, ClOrdID.FIELD);
         setTime(report, TransactTime.FIELD, clock.instant());
@@ -283,16 +273,16 @@ final class Reports
         return explained(report, refusal);
     }
 
-    private Message noOrder(final Request request, final Refusal refusal)
+    private Outgoing noOrder(final Request request, final Refusal refusal)
     {
-        final Message report = request.is(MsgType.NEW_ORDER_SINGLE) ?
+        final Outgoing report = request.is(MsgType.NEW_ORDER_SINGLE) ?
             blank(ExecType.REJECTED, OrdStatus.REJECTED, rejectionId(request, refusal.eventSeq)) :
             blank(ExecType.ORDER_STATUS, OrdStatus.REJECTED, STATUS_EXEC_ID);
         echo(request, report, ClOrdID.FIELD, Account.FIELD, Symbol.FIELD, Mapping.SIDE.tag, Mapping.ORD_TYPE.tag,
             OrderQty.FIELD, CashOrderQty.FIELD, Price.FIELD, OrdStatusReqID.FIELD, MassStatusReqID.FIELD);
         if (request.is(MsgType.NEW_ORDER_SINGLE))
         {
-            final PartyFields given = new PartyFields(request.message(), true);
+            final PartyFields given = new PartyFields(request.body(), true);
             PartyFields.write(given.parties(), report, version, isMifid);
             given.tellNotRecorded(report, isMifid || refusal.reason == RejectReason.PARTIES_REQUIRED);
         }
@@ -301,34 +291,34 @@ final class Reports
         return explained(report, refusal);
     }
 
-    private Message order(final Attributed recorded, final ExecType type, final String execId)
+    private Outgoing order(final Attributed recorded, final ExecType type, final String execId)
     {
         final OrderRecord order = recorded.order().standing();
         final ExecutionReport last = order.last();
         // Only the bust of a trade whose order the records have forgotten has no status.
-        final Message report =
+        final Outgoing report =
             blank(type, last.ordStatus() == OrdStatus.NULL_VAL ? OrdStatus.FILLED : last.ordStatus(), execId);
-        report.setString(OrderID.FIELD, orderId(order));
+        report.set(OrderID.FIELD, orderId(order));
         // The id of a rejected order is whatever its sender wrote.
         if (!last.clOrdId().isEmpty() && last.rejectReason() != RejectReason.INVALID_CL_ORD_ID &&
             last.clOrdId().indexOf('\001') < 0)
         {
-            report.setString(ClOrdID.FIELD, last.clOrdId());
+            report.set(ClOrdID.FIELD, last.clOrdId());
         }
-        report.setString(Account.FIELD, Long.toString(last.accountId()));
-        report.setString(Symbol.FIELD, last.instrument() == null ? NO_SYMBOL : last.symbol());
+        report.set(Account.FIELD, Long.toString(last.accountId()));
+        report.set(Symbol.FIELD, last.instrument() == null ? NO_SYMBOL : last.symbol());
         setTerms(report, last, order.terms());
         PartyFields.write(recorded.parties(), report, version, isMifid);
-        report.setDecimal(LeavesQty.FIELD, last.leavesQty());
-        report.setDecimal(CumQty.FIELD, last.cumQty());
+        report.set(LeavesQty.FIELD, last.leavesQty());
+        report.set(CumQty.FIELD, last.cumQty());
         setUnlessZero(report, AvgPx.FIELD, order.averagePrice());
         if (!order.isCostKnown())
         {
-            report.setString(Text.FIELD, "AvgPx is not known: earlier fills are not kept");
+            report.set(Text.FIELD, "AvgPx is not known: earlier fills are not kept");
         }
         if (last.cancelReason() != CancelReason.NONE && last.cancelReason() != CancelReason.NULL_VAL)
         {
-            report.setString(UserTags.CANCEL_REASON, last.cancelReason().name());
+            report.set(UserTags.CANCEL_REASON, last.cancelReason().name());
         }
         if (last.isRejected())
         {
@@ -338,17 +328,17 @@ final class Reports
         return report;
     }
 
-    private void setTerms(final Message report, final ExecutionReport last, final Terms terms)
+    private void setTerms(final Outgoing report, final ExecutionReport last, final Terms terms)
     {
         Mapping.SIDE.write(report, last.side(), version);
         Mapping.ORD_TYPE.write(report, last.ordType(), version);
         Mapping.TIME_IN_FORCE.write(report, last.timeInForce(), version);
         if (version == FixVersion.FIX42 && last.timeInForce() == TimeInForce.AT_THE_CLOSE)
         {
-            report.setString(Mapping.ORD_TYPE.tag,
+            report.set(Mapping.ORD_TYPE.tag,
                 last.ordType() == OrdType.MARKET ? Request.MARKET_ON_CLOSE : Request.LIMIT_ON_CLOSE);
         }
-        report.setDecimal(OrderQty.FIELD, last.orderQty());
+        report.set(OrderQty.FIELD, last.orderQty());
         setUnlessZero(report, Price.FIELD, last.price());
         setUnlessZero(report, last.ordType() == OrdType.ONE_CANCELS_OTHER ? UserTags.OCO_STOP_PX : StopPx.FIELD,
             last.stopPrice());
@@ -361,26 +351,26 @@ final class Reports
         }
         if (terms.postOnly() != null)
         {
-            report.setString(ExecInst.FIELD, Request.POST_ONLY);
+            report.set(ExecInst.FIELD, Request.POST_ONLY);
         }
     }
 
     /** An ExecutionReport with all tags that are required. */
-    private Message blank(final ExecType type, final OrdStatus status, final String execId)
+    private Outgoing blank(final ExecType type, final OrdStatus status, final String execId)
     {
-        final Message report = message(MsgType.EXECUTION_REPORT);
-        report.setString(OrderID.FIELD, Request.NO_ID);
-        report.setString(ExecID.FIELD, execId);
-        report.setString(Symbol.FIELD, NO_SYMBOL);
-        report.setChar(Mapping.SIDE.tag, quickfix.field.Side.UNDISCLOSED);
-        report.setInt(LeavesQty.FIELD, 0);
-        report.setInt(CumQty.FIELD, 0);
-        report.setInt(AvgPx.FIELD, 0);
+        final Outgoing report = new Outgoing(MsgType.EXECUTION_REPORT);
+        report.set(OrderID.FIELD, Request.NO_ID);
+        report.set(ExecID.FIELD, execId);
+        report.set(Symbol.FIELD, NO_SYMBOL);
+        report.set(Mapping.SIDE.tag, quickfix.field.Side.UNDISCLOSED);
+        report.set(LeavesQty.FIELD, 0);
+        report.set(CumQty.FIELD, 0);
+        report.set(AvgPx.FIELD, 0);
         Mapping.ORD_STATUS.write(report, status, version);
         if (version == FixVersion.FIX42)
         {
-            report.setString(Mapping.EXEC_TYPE.tag, report.getOptionalString(Mapping.ORD_STATUS.tag).orElseThrow());
-            report.setChar(ExecTransType.FIELD, switch (type)
+            report.set(Mapping.EXEC_TYPE.tag, report.text(Mapping.ORD_STATUS.tag));
+            report.set(ExecTransType.FIELD, switch (type)
             {
                 case TRADE_CANCEL -> ExecTransType.CANCEL;
                 case TRADE_CORRECT -> ExecTransType.CORRECT;
@@ -389,7 +379,7 @@ final class Reports
             });
             if (type == ExecType.REPLACED && status == OrdStatus.NEW)
             {
-                report.setChar(Mapping.ORD_STATUS.tag, quickfix.field.OrdStatus.REPLACED);
+                report.set(Mapping.ORD_STATUS.tag, quickfix.field.OrdStatus.REPLACED);
             }
         }
         Mapping.EXEC_TYPE.write(report, type, version);
@@ -408,9 +398,9 @@ final class Reports
         {
             return Long.toString(Epochs.id(epoch, eventSeq));
         }
-        final FieldMap header = request.message().getHeader();
-        final int sentTag = header.isSetField(OrigSendingTime.FIELD) ? OrigSendingTime.FIELD : SendingTime.FIELD;
-        final String name = String.join("|", header.getOptionalString(SenderCompID.FIELD).orElseThrow(),
+        final Fields header = request.message().header();
+        final int sentTag = header.has(OrigSendingTime.FIELD) ? OrigSendingTime.FIELD : SendingTime.FIELD;
+        final String name = String.join("|", header.text(SenderCompID.FIELD),
             Integer.toString(request.seqNum()), request.text(ClOrdID.FIELD),
             Long.toString(Request.time(header, sentTag).toEpochMilli()));
         return "R-" + UUID.nameUUIDFromBytes(name.getBytes(ISO_8859_1));
@@ -422,41 +412,41 @@ final class Reports
         return (eventSeq == 0 ? "" : "R-") + execId(request, eventSeq);
     }
 
-    static Message news(final String headline, final String text)
+    static Outgoing news(final String headline, final String text)
     {
-        final Message news = message(MsgType.NEWS);
-        final Group line = new Group(LinesOfText.FIELD, Text.FIELD);
-        line.setString(Text.FIELD, text);
-        news.setString(Headline.FIELD, headline);
-        news.addGroup(line);
+        final Outgoing news = new Outgoing(MsgType.NEWS);
+        final Fields line = new Fields();
+        line.set(Text.FIELD, text);
+        news.set(Headline.FIELD, headline);
+        news.addEntry(LinesOfText.FIELD, line);
         return news;
     }
 
-    private static Message explained(final Message message, final Refusal refusal)
+    private static Outgoing explained(final Outgoing message, final Refusal refusal)
     {
-        message.setString(UserTags.REJECT_REASON, refusal.reason.name());
-        message.setString(Text.FIELD, refusal.text);
+        message.set(UserTags.REJECT_REASON, refusal.reason.name());
+        message.set(Text.FIELD, refusal.text);
         return message;
     }
 
-    private static void echo(final Request request, final Message answer, final int... tags)
+    private static void echo(final Request request, final Outgoing answer, final int... tags)
     {
         for (final int tag : tags)
         {
-            request.message().getOptionalString(tag).ifPresent(value -> answer.setString(tag, value));
+            request.body().find(tag).ifPresent(value -> answer.set(tag, value));
         }
     }
 
-    private static void setUnlessZero(final Message message, final int tag, final BigDecimal value)
+    private static void setUnlessZero(final Outgoing message, final int tag, final BigDecimal value)
     {
         if (value != null && value.signum() != 0)
         {
-            message.setDecimal(tag, value);
+            message.set(tag, value);
         }
     }
 
-    private static void setTime(final Message message, final int tag, final Instant time)
+    private static void setTime(final Outgoing message, final int tag, final Instant time)
     {
-        message.setString(tag, FixTime.text(time));
+        message.set(tag, FixTime.text(time));
     }
 }

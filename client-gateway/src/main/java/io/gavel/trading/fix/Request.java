@@ -6,9 +6,6 @@ import io.gavel.schema.ExecType;
 import io.gavel.schema.Side;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.service.OrderId;
-import quickfix.FieldMap;
-import quickfix.FieldNotFound;
-import quickfix.Message;
 import quickfix.field.Account;
 import quickfix.field.ClOrdID;
 import quickfix.field.MsgType;
@@ -27,7 +24,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import quickfix.FieldConvertError;
 import quickfix.InvalidMessage;
@@ -44,7 +40,7 @@ import static io.gavel.trading.fix.SessionDefinition.expect;
  * @param route     of its answer.
  * @param isInDoubt whether an earlier connection may have read it, so that the venue may have executed it.
  */
-record Request(long id, Message message, String type, Route route, boolean isInDoubt)
+record Request(long id, Incoming message, Route route, boolean isInDoubt)
 {
     static final String MARKET_ON_CLOSE = "5";
     static final String LIMIT_ON_CLOSE = "B";
@@ -52,14 +48,12 @@ record Request(long id, Message message, String type, Route route, boolean isInD
     static final String NO_ID = "NONE";
 
     private static final List<String> FILLERS = List.of(NO_ID, "[N/A]", "NA", "*");
-    private static final Pattern ORDER_ID = Pattern.compile("[1-9]\\d{0,17}");
-    private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
+    private static final int DIGITS_MAX = 18;
     private static final Duration FRESH = Duration.ofMinutes(2);
 
-    Request(final long id, final Message message, final boolean isInDoubt)
+    Request(final long id, final Incoming message, final boolean isInDoubt)
     {
-        this(id, message, message.getHeader().getOptionalString(MsgType.FIELD).orElseThrow(), Route.backTo(message),
-            isInDoubt);
+        this(id, message, Route.backTo(message), isInDoubt);
     }
 
     /** One that an earlier connection has left in the store. */
@@ -68,7 +62,7 @@ record Request(long id, Message message, String type, Route route, boolean isInD
         try
         {
             final FixVersion version = FixVersion.of(MessageUtils.getStringField(text, BeginString.FIELD));
-            return new Request(id, version.parse(text), true);
+            return new Request(id, Incoming.of(version.parse(text)), true);
         }
         catch (final InvalidMessage e)
         {
@@ -78,17 +72,27 @@ record Request(long id, Message message, String type, Route route, boolean isInD
 
     Request inDoubt(final boolean isSo)
     {
-        return new Request(id, message, type, route, isSo);
+        return new Request(id, message, route, isSo);
+    }
+
+    String type()
+    {
+        return message.type();
+    }
+
+    Fields body()
+    {
+        return message.body();
     }
 
     int seqNum()
     {
-        return (int)number(message.getHeader(), MsgSeqNum.FIELD, 0);
+        return (int)number(message.header(), MsgSeqNum.FIELD, 0);
     }
 
     boolean is(final String other)
     {
-        return type.equals(other);
+        return type().equals(other);
     }
 
     boolean isQuestion()
@@ -109,13 +113,13 @@ record Request(long id, Message message, String type, Route route, boolean isInD
 
     boolean isPossResend()
     {
-        return message.getHeader().getOptionalString(PossResend.FIELD).filter("Y"::equals).isPresent();
+        return "Y".equals(message.header().text(PossResend.FIELD));
     }
 
     /** Whether its sender says that it may have come before: his engine by PossDupFlag, or he by PossResend. */
     boolean isRepeat()
     {
-        return isPossResend() || message.getHeader().getOptionalString(PossDupFlag.FIELD).equals(Optional.of("Y"));
+        return isPossResend() || "Y".equals(message.header().text(PossDupFlag.FIELD));
     }
 
     boolean isFirstTry()
@@ -131,12 +135,12 @@ record Request(long id, Message message, String type, Route route, boolean isInD
     /** When it was first sent, by the broker's clock. */
     Optional<Instant> firstSent()
     {
-        if (!isRepeat() && !message.getHeader().isSetField(OrigSendingTime.FIELD))
+        if (!isRepeat() && !message.header().has(OrigSendingTime.FIELD))
         {
-            return Optional.ofNullable(time(message.getHeader(), SendingTime.FIELD));
+            return Optional.ofNullable(time(message.header(), SendingTime.FIELD));
         }
-        return Stream.of(time(message.getHeader(), SendingTime.FIELD), time(message.getHeader(), OrigSendingTime.FIELD),
-            isPossResend() ? time(message, TransactTime.FIELD) : null).filter(Objects::nonNull).min(Instant::compareTo);
+        return Stream.of(time(message.header(), SendingTime.FIELD), time(message.header(), OrigSendingTime.FIELD),
+            isPossResend() ? time(body(), TransactTime.FIELD) : null).filter(Objects::nonNull).min(Instant::compareTo);
     }
 
     /**
@@ -163,13 +167,13 @@ record Request(long id, Message message, String type, Route route, boolean isInD
 
     Optional<String> given(final int tag)
     {
-        return message.getOptionalString(tag).filter(Request::isGiven);
+        return body().find(tag).filter(Request::isGiven);
     }
 
     /** Null where it is left out, or undisclosed. */
     Side side()
     {
-        return "7".equals(text(Mapping.SIDE.tag)) ? null : Mapping.SIDE.read(message);
+        return "7".equals(text(Mapping.SIDE.tag)) ? null : Mapping.SIDE.read(body());
     }
 
     /** Whether an order has the Symbol, Side and Account that this gives. */
@@ -185,24 +189,24 @@ record Request(long id, Message message, String type, Route route, boolean isInD
     /** Null where the tag is not there. */
     String text(final int tag)
     {
-        return message.getOptionalString(tag).orElse(null);
+        return body().text(tag);
     }
 
     long accountId()
     {
-        return number(message, Account.FIELD, 0);
+        return number(body(), Account.FIELD, 0);
     }
 
     /** The order that it is about. OrderID counts where it is one of the venue's. */
     OrderId target()
     {
         final String orderId = text(OrderID.FIELD);
-        if (orderId != null && ORDER_ID.matcher(orderId).matches())
+        if (orderId != null && isNumber(orderId) && orderId.charAt(0) != '0')
         {
             return OrderId.of(Long.parseLong(orderId));
         }
         final boolean isOwnId = is(MsgType.NEW_ORDER_SINGLE) || is(MsgType.ORDER_STATUS_REQUEST);
-        return OrderId.ofClient(message.getOptionalString(isOwnId ? ClOrdID.FIELD : OrigClOrdID.FIELD).orElse(""));
+        return OrderId.ofClient(body().text(isOwnId ? ClOrdID.FIELD : OrigClOrdID.FIELD, ""));
     }
 
     /** Whether a report tells that this was done. */
@@ -223,27 +227,30 @@ record Request(long id, Message message, String type, Route route, boolean isInD
         return isAll ? null : text(Symbol.FIELD);
     }
 
-    static Instant time(final FieldMap fields, final int tag)
+    static Instant time(final Fields fields, final int tag)
     {
         try
         {
-            return fields.isSetField(tag) ? FixTime.parse(fields.getString(tag)) : null;
+            return fields.has(tag) ? FixTime.parse(fields.text(tag)) : null;
         }
-        catch (final FieldNotFound | FieldConvertError e)
+        catch (final FieldConvertError e)
         {
             throw new IllegalArgumentException("tag " + tag + ": expected a time as 20260130-21:00:00", e);
         }
     }
 
-    static long number(final FieldMap fields, final int tag, final long otherwise)
+    static long number(final Fields fields, final int tag, final long otherwise)
     {
-        return fields.getOptionalString(tag).map(text ->
+        final String text = fields.text(tag);
+        if (text != null && !isNumber(text))
         {
-            if (!NUMBER.matcher(text).matches())
-            {
-                throw new IllegalArgumentException(tag + "=" + text + ": expected a number");
-            }
-            return Long.parseLong(text);
-        }).orElse(otherwise);
+            throw new IllegalArgumentException(tag + "=" + text + ": expected a number");
+        }
+        return text == null ? otherwise : Long.parseLong(text);
+    }
+
+    private static boolean isNumber(final String text)
+    {
+        return text.length() <= DIGITS_MAX && PlainOrders.isDigits(text, 0, text.length());
     }
 }

@@ -2,10 +2,6 @@ package io.gavel.trading.fix;
 
 import io.gavel.trading.service.Listings;
 import io.gavel.venue.Listing;
-import quickfix.Field;
-import quickfix.FieldMap;
-import quickfix.Group;
-import quickfix.Message;
 import quickfix.field.BeginString;
 import quickfix.field.Currency;
 import quickfix.field.ExDestination;
@@ -92,31 +88,31 @@ final class RequestFields
     }
 
     /** Why the request can't be done as it is written; empty where it can. It may wait for the venue's listings. */
-    Optional<String> refusal(final Message request)
+    Optional<String> refusal(final Incoming request)
     {
-        final String instructions = text(request, ExecInst.FIELD);
+        final String instructions = text(request.body(), ExecInst.FIELD);
         if (session.cancelOnDisconnectSeconds != 0 && (instructions.contains("H") || instructions.contains("n")))
         {
             return Optional.of("ExecInst (18) H and n are not supported: this session cancels on disconnect");
         }
-        return SessionFields.refusal(request).map(Exception::getMessage).or(() -> refusal(request, request, null));
+        return SessionFields.refusal(request).map(Exception::getMessage)
+            .or(() -> refusal(request, request.body(), null));
     }
 
-    private Optional<String> refusal(final Message request, final FieldMap fields, final String outerSymbol)
+    private Optional<String> refusal(final Incoming request, final Fields fields, final String outerSymbol)
     {
-        final String type = text(request.getHeader(), MsgType.FIELD);
-        final String symbol = fields.getOptionalString(Symbol.FIELD).orElse(outerSymbol);
+        final String type = request.type();
+        final String symbol = fields.text(Symbol.FIELD, outerSymbol);
         final Set<Integer> honoured = HONOURED.get(type);
-        final boolean hasGroups = fields.groupKeys().iterator().hasNext();
-        for (final Field<?> field : fields)
+        for (int i = 0; i < fields.size(); i++)
         {
-            final int tag = field.getTag();
-            final boolean isGroup = hasGroups && fields.hasGroup(tag);
-            if (honoured.contains(tag) || isGroup && LISTS.contains(tag))
+            final int tag = fields.tagAt(i);
+            final List<Fields> entries = fields.entries(tag);
+            if (honoured.contains(tag) || !entries.isEmpty() && LISTS.contains(tag))
             {
-                for (final Group group : isGroup ? fields.getGroups(tag) : List.<Group>of())
+                for (final Fields entry : entries)
                 {
-                    final Optional<String> refusal = refusal(request, group, symbol);
+                    final Optional<String> refusal = refusal(request, entry, symbol);
                     if (refusal.isPresent())
                     {
                         return refusal;
@@ -150,7 +146,7 @@ final class RequestFields
         return INERT.contains(tag) || INERT_IN_CANCEL.contains(tag) && MsgType.ORDER_CANCEL_REQUEST.equals(type);
     }
 
-    private boolean asksForNothing(final Message request, final FieldMap fields, final int tag, final String symbol)
+    private boolean asksForNothing(final Incoming request, final Fields fields, final int tag, final String symbol)
     {
         final String value = text(fields, tag);
         return switch (tag)
@@ -160,7 +156,7 @@ final class RequestFields
             case Currency.FIELD, SettlCurrency.FIELD ->
                 instrument(symbol).filter(each -> each.quote().symbol().equals(value)).isPresent();
             case ExDestination.FIELD, MarketID.FIELD -> value.equals(session.venueCompId);
-            case MaxShow.FIELD -> fields.isSetField(OrderQty.FIELD) &&
+            case MaxShow.FIELD -> fields.has(OrderQty.FIELD) &&
                 OrderTerms.decimal(fields, tag).compareTo(OrderTerms.decimal(fields, OrderQty.FIELD)) >= 0;
             default -> USUAL.containsKey(tag) ? value.matches(USUAL.get(tag)) : isEmptyGroup(name(request, tag), value);
         };
@@ -193,13 +189,13 @@ final class RequestFields
         return Optional.ofNullable(symbol).filter(Request::isGiven).map(listings::find).map(LinkLoop::await);
     }
 
-    private static String name(final Message request, final int tag)
+    private static String name(final Incoming request, final int tag)
     {
-        return FixVersion.of(text(request.getHeader(), BeginString.FIELD)).dictionary().getFieldName(tag);
+        return FixVersion.of(text(request.header(), BeginString.FIELD)).dictionary().getFieldName(tag);
     }
 
-    private static String text(final FieldMap fields, final int tag)
+    private static String text(final Fields fields, final int tag)
     {
-        return fields.getOptionalString(tag).orElse("");
+        return fields.text(tag, "");
     }
 }

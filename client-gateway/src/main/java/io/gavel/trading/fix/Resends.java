@@ -78,7 +78,7 @@ record Resends(Link link, Desk desk, Route logonRoute, Clock clock)
 
     void fillGap(final int seqNum, final int newSeqNum)
     {
-        final Message gapFill = logonRoute.address(Reports.message(MsgType.SEQUENCE_RESET));
+        final Message gapFill = logonRoute.address(PlainMessages.of(MsgType.SEQUENCE_RESET));
         gapFill.getHeader().setString(BeginString.FIELD, link.version().beginString());
         gapFill.getHeader().setString(SenderCompID.FIELD, link.definition().venueCompId);
         gapFill.getHeader().setString(TargetCompID.FIELD, link.definition().compId);

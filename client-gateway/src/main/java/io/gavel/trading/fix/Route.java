@@ -17,19 +17,15 @@ record Route(String fields)
     private static final int[] ASKED = {50, 142, 115, 116, 144, 57, 143, 128, 129, 145};
     private static final int[] ANSWERED = {57, 143, 128, 129, 145, 50, 142, 115, 116, 144};
 
-    static Route backTo(final Message request)
+    static Route backTo(final Incoming request)
     {
-        if (SessionFields.hasOnlyUsualHeader(request))
-        {
-            return NONE;
-        }
         String fields = "";
         for (int i = 0; i < ASKED.length; i++)
         {
-            final String value = request.getHeader().getOptionalString(ASKED[i]).orElse("");
+            final String value = request.header().text(ASKED[i], "");
             if (!value.isEmpty())
             {
-                fields += ANSWERED[i] + "=" + value + '\001';
+                fields += ANSWERED[i] + "=" + value + Fields.SOH;
             }
         }
         return fields.isEmpty() ? NONE : new Route(fields);
@@ -45,7 +41,7 @@ record Route(String fields)
         return isNone() ? other : this;
     }
 
-    /** Writes the fields into a message, unless it has a route already. */
+    /** Writes the fields into one of the engine's messages, unless it has a route already. */
     Message address(final Message answer)
     {
         if (!isNone() && IntStream.of(ANSWERED).noneMatch(answer.getHeader()::isSetField))

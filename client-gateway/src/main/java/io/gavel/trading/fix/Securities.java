@@ -1,10 +1,8 @@
 package io.gavel.trading.fix;
 
 import io.gavel.venue.Listing;
-import quickfix.FieldMap;
 import quickfix.FieldNotFound;
 import quickfix.FixVersions;
-import quickfix.Group;
 import quickfix.Message;
 import quickfix.field.BeginString;
 import quickfix.field.Currency;
@@ -34,17 +32,13 @@ final class Securities
     private static final int FRAGMENT_SIZE = 100;
     private static final int HEAD_BYTES = 512;
     private static final int ENTRY_BYTES = 200;
-    private static final int[] TAGS_44 = {
-        Symbol.FIELD, Currency.FIELD, RoundLot.FIELD, MinTradeVol.FIELD, Text.FIELD };
-    private static final int[] TAGS_50 = {
-        Symbol.FIELD, MinPriceIncrement.FIELD, MinTradeVol.FIELD, RoundLot.FIELD, Currency.FIELD, Text.FIELD };
 
     private Securities()
     {
     }
 
     /** Answers a SecurityListRequest with one or more fragments, each of at most so many bytes. */
-    static void list(final Message request, final List<Listing> all, final int bytesMax, final Consumer<Message> out)
+    static void list(final Message request, final List<Listing> all, final int bytesMax, final Consumer<Outgoing> out)
         throws FieldNotFound
     {
         final int type = request.getInt(SecurityListRequestType.FIELD);
@@ -58,33 +52,35 @@ final class Securities
         for (int from = 0; from < Math.max(1, found.size()); from += size)
         {
             final int to = Math.min(found.size(), from + size);
-            final Message list = answer(MsgType.SECURITY_LIST, request, found.size());
-            list.setInt(SecurityRequestResult.FIELD, !isServed ? SecurityRequestResult.INVALID_OR_UNSUPPORTED_REQUEST :
+            final Outgoing list = answer(MsgType.SECURITY_LIST, request, found.size());
+            list.set(SecurityRequestResult.FIELD, !isServed ? SecurityRequestResult.INVALID_OR_UNSUPPORTED_REQUEST :
                 found.isEmpty() ? SecurityRequestResult.NO_INSTRUMENTS_FOUND :
                 SecurityRequestResult.VALID_REQUEST);
-            list.setBoolean(LastFragment.FIELD, to == found.size());
-            found.subList(from, to).forEach(instrument -> list.addGroupRef(entry(instrument, isFix50)));
+            list.set(LastFragment.FIELD, to == found.size());
+            found.subList(from, to)
+                .forEach(instrument -> list.addEntry(NoRelatedSym.FIELD, entry(instrument, isFix50)));
             out.accept(list);
         }
     }
 
     /** Answers a SecurityDefinitionRequest of FIX 4.2, which has no lists, with one message for each instrument. */
-    static void define(final Message request, final List<Listing> all, final Consumer<Message> out) throws FieldNotFound
+    static void define(final Message request, final List<Listing> all, final Consumer<Outgoing> out)
+        throws FieldNotFound
     {
         final boolean isServed =
             SecurityRequestType.REQUEST_LIST_SECURITIES == request.getInt(SecurityRequestType.FIELD);
         final List<Listing> found = isServed ? named(request, all) : List.of();
         if (found.isEmpty())
         {
-            final Message none = answer(MsgType.SECURITY_DEFINITION, request, 0);
-            none.setInt(SecurityResponseType.FIELD, SecurityResponseType.CANNOT_MATCH_SELECTION_CRITERIA);
-            none.setString(Text.FIELD, isServed ? "no such instrument is listed" : "expected SecurityRequestType=3");
+            final Outgoing none = answer(MsgType.SECURITY_DEFINITION, request, 0);
+            none.set(SecurityResponseType.FIELD, SecurityResponseType.CANNOT_MATCH_SELECTION_CRITERIA);
+            none.set(Text.FIELD, isServed ? "no such instrument is listed" : "expected SecurityRequestType=3");
             out.accept(none);
         }
         for (final Listing instrument : found)
         {
-            final Message definition = answer(MsgType.SECURITY_DEFINITION, request, found.size());
-            definition.setInt(SecurityResponseType.FIELD, SecurityResponseType.LIST_OF_SECURITIES_RETURNED_PER_REQUEST);
+            final Outgoing definition = answer(MsgType.SECURITY_DEFINITION, request, found.size());
+            definition.set(SecurityResponseType.FIELD, SecurityResponseType.LIST_OF_SECURITIES_RETURNED_PER_REQUEST);
             describe(instrument, definition);
             out.accept(definition);
         }
@@ -96,34 +92,41 @@ final class Securities
             .map(symbol -> all.stream().filter(each -> each.symbol().equals(symbol)).toList()).orElse(all);
     }
 
-    private static Message answer(final String type, final Message request, final int total) throws FieldNotFound
+    private static Outgoing answer(final String type, final Message request, final int total) throws FieldNotFound
     {
-        final Message answer = Reports.message(type);
-        answer.setString(SecurityReqID.FIELD, request.getString(SecurityReqID.FIELD));
-        answer.setString(SecurityResponseID.FIELD, UUID.randomUUID().toString());
-        answer.setInt(TotNoRelatedSym.FIELD, total);
+        final Outgoing answer = new Outgoing(type);
+        answer.set(SecurityReqID.FIELD, request.getString(SecurityReqID.FIELD));
+        answer.set(SecurityResponseID.FIELD, UUID.randomUUID().toString());
+        answer.set(TotNoRelatedSym.FIELD, total);
         return answer;
     }
 
-    private static Group entry(final Listing instrument, final boolean isFix50)
+    /** The versions order the fields differently. */
+    private static Fields entry(final Listing instrument, final boolean isFix50)
     {
-        final Group entry = new Group(NoRelatedSym.FIELD, Symbol.FIELD, isFix50 ? TAGS_50 : TAGS_44);
-        describe(instrument, entry);
-        entry.setDecimal(RoundLot.FIELD, instrument.lot());
-        entry.setDecimal(MinTradeVol.FIELD, instrument.lot());
+        final Fields entry = new Fields();
+        entry.set(Symbol.FIELD, instrument.symbol());
         if (isFix50)
         {
-            entry.setDecimal(MinPriceIncrement.FIELD, instrument.tick());
+            entry.set(MinPriceIncrement.FIELD, instrument.tick());
+            entry.set(MinTradeVol.FIELD, instrument.lot());
         }
+        else
+        {
+            entry.set(Currency.FIELD, instrument.quote().symbol());
+        }
+        entry.set(RoundLot.FIELD, instrument.lot());
+        entry.set(MinTradeVol.FIELD, instrument.lot());
+        describe(instrument, entry);
         return entry;
     }
 
-    private static void describe(final Listing instrument, final FieldMap fields)
+    private static void describe(final Listing instrument, final Fields fields)
     {
-        fields.setString(Symbol.FIELD, instrument.symbol());
-        fields.setString(Currency.FIELD, instrument.quote().symbol());
+        fields.set(Symbol.FIELD, instrument.symbol());
+        fields.set(Currency.FIELD, instrument.quote().symbol());
         // Only FIX 5.0 has tags for both.
-        fields.setString(
+        fields.set(
             Text.FIELD, "tick " + instrument.tick().toPlainString() + " lot " + instrument.lot().toPlainString());
     }
 }

@@ -1,18 +1,13 @@
 package io.gavel.trading.fix;
 
-import quickfix.Field;
 import quickfix.FieldException;
-import quickfix.FieldMap;
-import quickfix.Message;
 import quickfix.field.DeliverToCompID;
 import quickfix.field.EncryptMethod;
 import quickfix.field.SessionRejectReason;
 import quickfix.field.TargetCompID;
 
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** Refuses the fields of a header, a trailer or a Logon that ask for what the gateway does not do. */
 final class SessionFields
@@ -21,13 +16,11 @@ final class SessionFields
     private static final String USE_TLS = "use TLS in its place";
     private static final String ASK_OPERATOR = "ask the operator for a new password";
     private static final String STANDARD_ONLY = "only the standard's messages are served";
-    private static final BitSet USUAL_HEADER =
-        IntStream.of(8, 9, 34, 35, 49, 52, 56).collect(BitSet::new, BitSet::set, BitSet::or);
     private static final List<Rule> HEADER = List.of(
         new Rule(90, NO_VALUE, USE_TLS), new Rule(91, NO_VALUE, USE_TLS),
         new Rule(212, NO_VALUE, "leave it out"), new Rule(213, NO_VALUE, "leave it out"),
-        new Rule(1128, "9", "expected 9, for FIX 5.0 SP2"), new Rule(1129, NO_VALUE, STANDARD_ONLY));
-    private static final List<Rule> TRAILER = List.of(new Rule(89, NO_VALUE, USE_TLS), new Rule(93, NO_VALUE, USE_TLS));
+        new Rule(1128, "9", "expected 9, for FIX 5.0 SP2"), new Rule(1129, NO_VALUE, STANDARD_ONLY),
+        new Rule(89, NO_VALUE, USE_TLS), new Rule(93, NO_VALUE, USE_TLS));
     private static final List<Rule> LOGON = List.of(
         new Rule(98, "0", USE_TLS), new Rule(1400, "0", USE_TLS),
         new Rule(1401, NO_VALUE, USE_TLS), new Rule(1402, NO_VALUE, USE_TLS), new Rule(925, NO_VALUE, ASK_OPERATOR),
@@ -43,39 +36,21 @@ final class SessionFields
     {
     }
 
-    /** True of most messages. It spares the search for each optional field. */
-    static boolean hasOnlyUsualHeader(final Message message)
-    {
-        for (final Field<?> field : message.getHeader())
-        {
-            if (field.getTag() < 0 || !USUAL_HEADER.get(field.getTag()))
-            {
-                return false;
-            }
-        }
-        return true;
-    }
-
     /** Why a message can't be taken; empty where it can. */
-    static Optional<FieldException> refusal(final Message message)
+    static Optional<FieldException> refusal(final Incoming message)
     {
-        if (hasOnlyUsualHeader(message) && !message.isSetField(EncryptMethod.FIELD))
-        {
-            return refusal(message.getTrailer(), TRAILER);
-        }
-        final FieldMap header = message.getHeader();
-        final Rule destination = new Rule(DeliverToCompID.FIELD,
-            header.getOptionalString(TargetCompID.FIELD).orElse(NO_VALUE), "the venue passes nothing on");
+        final Fields header = message.header();
+        final Rule destination =
+            new Rule(DeliverToCompID.FIELD, header.text(TargetCompID.FIELD, NO_VALUE), "the venue passes nothing on");
         return refusal(header, List.of(destination)).or(() -> refusal(header, HEADER))
-            .or(() -> refusal(message.getTrailer(), TRAILER))
-            .or(() -> refusal(message, message.isSetField(EncryptMethod.FIELD) ? LOGON : List.of()));
+            .or(() -> refusal(message.body(), message.body().has(EncryptMethod.FIELD) ? LOGON : List.of()));
     }
 
-    private static Optional<FieldException> refusal(final FieldMap fields, final List<Rule> rules)
+    private static Optional<FieldException> refusal(final Fields fields, final List<Rule> rules)
     {
         for (final Rule rule : rules)
         {
-            if (!rule.allowed.equals(fields.getOptionalString(rule.tag).orElse(rule.allowed)))
+            if (!rule.allowed.equals(fields.text(rule.tag, rule.allowed)))
             {
                 final String name = FixVersion.FIX50SP2.transportDictionary().getFieldName(rule.tag);
                 return Optional.of(new FieldException(SessionRejectReason.VALUE_IS_INCORRECT,

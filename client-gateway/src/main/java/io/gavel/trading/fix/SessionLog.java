@@ -4,6 +4,8 @@ import quickfix.Log;
 
 import java.lang.System.Logger.Level;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 /** What the engine says of a connection, without credentials, and no more than a hostile client may cause. */
 final class SessionLog implements Log
 {
@@ -30,6 +32,14 @@ final class SessionLog implements Log
     public void onOutgoing(final String message)
     {
         log(Level.TRACE, message);
+    }
+
+    void onOutgoing(final byte[] message)
+    {
+        if (LOGGER.isLoggable(Level.TRACE))
+        {
+            onOutgoing(new String(message, ISO_8859_1));
+        }
     }
 
     @Override

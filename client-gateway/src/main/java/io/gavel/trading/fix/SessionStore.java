@@ -206,7 +206,11 @@ final class SessionStore implements MessageStore, AutoCloseable
 
     private void write(final char kind, final long number, final String text)
     {
-        final byte[] bytes = text.getBytes(ISO_8859_1);
+        write(kind, number, text.getBytes(ISO_8859_1));
+    }
+
+    private void write(final char kind, final long number, final byte[] bytes)
+    {
         record.writeByte(kind).writeLong(number).writeInt(bytes.length).writeBytes(bytes);
     }
 
@@ -386,18 +390,29 @@ final class SessionStore implements MessageStore, AutoCloseable
         segments.sync();
     }
 
-    /** Session messages and prices are not kept: a resend fills their gap. */
     @Override
     public boolean set(final int seqNum, final String message)
     {
-        final String type = MessageUtils.getStringField(message, MsgType.FIELD);
+        keep(seqNum, MessageUtils.getStringField(message, MsgType.FIELD), message.getBytes(ISO_8859_1));
+        return true;
+    }
+
+    /** Takes the message with the next number. */
+    void addMessage(final String type, final byte[] message)
+    {
+        keep(getNextSenderMsgSeqNum(), type, message);
+        incrNextSenderMsgSeqNum();
+    }
+
+    /** Session messages and prices are not kept: a resend fills their gap. */
+    private void keep(final int seqNum, final String type, final byte[] message)
+    {
         if (!MessageUtils.isAdminMessage(type) && !MsgType.MARKET_DATA_SNAPSHOT_FULL_REFRESH.equals(type) &&
             !MsgType.MARKET_DATA_INCREMENTAL_REFRESH.equals(type))
         {
             write(MESSAGE, seqNum, message);
             messages++;
         }
-        return true;
     }
 
     @Override

@@ -36,7 +36,7 @@ final class TradingStatus
         this.listings = listings;
     }
 
-    void onRequest(final Message request) throws FieldNotFound
+    void onRequest(final Message request, final Route route) throws FieldNotFound
     {
         final String id = request.getString(TradSesReqID.FIELD);
         final char type = request.getChar(SubscriptionRequestType.FIELD);
@@ -48,11 +48,11 @@ final class TradingStatus
         try
         {
             final Map<Integer, TradingPhase> phases = LinkLoop.await(ask());
-            phases.forEach((groupId, phase) -> tell(id, Route.backTo(request), groupId, phase, false));
+            phases.forEach((groupId, phase) -> tell(id, route, groupId, phase, false));
             if (type != SubscriptionRequestType.SNAPSHOT)
             {
                 subscriptionId = id;
-                subscriber = Route.backTo(request);
+                subscriber = route;
                 told = phases;
                 asked = completedFuture(phases);
             }
@@ -60,7 +60,7 @@ final class TradingStatus
         catch (final CompletionException e)
         {
             link.send(new Reports(link.version(), listings.clock()).businessReject(
-                request, BusinessRejectReason.APPLICATION_NOT_AVAILABLE, "the venue does not answer"));
+                Incoming.of(request), BusinessRejectReason.APPLICATION_NOT_AVAILABLE, "the venue does not answer"));
         }
     }
 
@@ -87,13 +87,13 @@ final class TradingStatus
     private void tell(
         final String id, final Route route, final int groupId, final TradingPhase phase, final boolean isUnsolicited)
     {
-        final Message status = Reports.message(MsgType.TRADING_SESSION_STATUS);
-        status.setString(TradSesReqID.FIELD, id);
-        status.setString(TradingSessionID.FIELD, TradingSessionID.DAY);
-        status.setBoolean(UnsolicitedIndicator.FIELD, isUnsolicited);
+        final Outgoing status = new Outgoing(MsgType.TRADING_SESSION_STATUS);
+        status.set(TradSesReqID.FIELD, id);
+        status.set(TradingSessionID.FIELD, TradingSessionID.DAY);
+        status.set(UnsolicitedIndicator.FIELD, isUnsolicited);
         Mapping.PHASE.write(status, phase, link.version());
-        status.setString(Text.FIELD, phase.name());
-        status.setInt(UserTags.GROUP_ID, groupId);
-        link.send(route.address(status));
+        status.set(Text.FIELD, phase.name());
+        status.set(UserTags.GROUP_ID, groupId);
+        link.send(status.via(route));
     }
 }

@@ -22,8 +22,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntConsumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -38,8 +36,10 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
     // The JDK keeps a buffer for each thread, as large as its largest write.
     private static final int DIRECT_BYTES_MAX = 64 * 1024;
     private static final int WRITE_SECONDS_MAX = 30;
-    private static final Pattern HEADER = Pattern.compile("8=FIXT?\\..\\..\0019=(\\d{1,18})\001");
-    private static final Pattern TRAILER = Pattern.compile("\00110=...\001");
+    private static final String BEGIN = "8=FIX";
+    private static final String LENGTH_TAG = "\0019=";
+    private static final String CHECKSUM_TAG = "\00110=";
+    private static final int LENGTH_DIGITS_MAX = 18;
     private static final int TRAILER_LENGTH = 7;
 
     private final Channel channel;
@@ -47,7 +47,7 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
     private final Runnable wake;
     private final LongAdder badInput;
     private final Queue<String> chunks = new LinkedBlockingQueue<>();
-    private final StringBuilder unsent = new StringBuilder();
+    private final ByteBuf unsent = Unpooled.buffer();
     private volatile boolean isInactive;
     // The last write that was left to the sockets' thread.
     private ChannelFuture written;
@@ -121,23 +121,29 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
 
     private String cut() throws IOException
     {
-        final Matcher header = HEADER.matcher(received);
-        while (header.find(position))
+        for (int start = received.indexOf(BEGIN, position); start >= 0;
+            start = received.indexOf(BEGIN, Math.max(position, start + 1)))
         {
-            position = header.start();
-            final long length = Long.parseLong(header.group(1));
+            final int lengthAt = received.indexOf(Fields.SOH, start) + LENGTH_TAG.length();
+            final int lengthEnd = received.indexOf(Fields.SOH, lengthAt);
+            if (!isHeader(start, lengthAt, lengthEnd))
+            {
+                continue;
+            }
+            position = start;
+            final long length = Long.parseLong(received, lengthAt, lengthEnd, 10);
             if (length > MESSAGE_BYTES_MAX)
             {
                 throw refusal("BodyLength " + length + ": expected at most " + MESSAGE_BYTES_MAX);
             }
-            final int bodyEnd = header.end() + (int)length;
+            final int bodyEnd = lengthEnd + 1 + (int)length;
             final int end = bodyEnd + TRAILER_LENGTH;
             if (end > received.length())
             {
                 break;
             }
             final String message = received.substring(position, end);
-            if (TRAILER.matcher(received).region(bodyEnd - 1, end).matches())
+            if (received.startsWith(CHECKSUM_TAG, bodyEnd - 1) && received.charAt(end - 1) == Fields.SOH)
             {
                 position = end;
                 return message;
@@ -150,6 +156,16 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
             position = bodyEnd + 1;
         }
         return null;
+    }
+
+    /** Whether a whole BeginString and BodyLength stand there. */
+    private boolean isHeader(final int start, final int lengthAt, final int lengthEnd)
+    {
+        final int versionEnd = lengthAt - LENGTH_TAG.length();
+        final int beginLength = versionEnd - start;
+        final boolean isVersion = beginLength == "8=FIX.4.4".length() || beginLength == "8=FIXT.1.1".length();
+        return isVersion && received.startsWith(LENGTH_TAG, versionEnd) &&
+            lengthEnd - lengthAt <= LENGTH_DIGITS_MAX && PlainOrders.isDigits(received, lengthAt, lengthEnd);
     }
 
     private IOException refusal(final String reason)
@@ -174,26 +190,31 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
     @Override
     public boolean send(final String message)
     {
-        if (message.length() > sentBytesMax)
+        return send(message.getBytes(ISO_8859_1));
+    }
+
+    boolean send(final byte[] message)
+    {
+        if (message.length > sentBytesMax)
         {
-            onTooLong.accept(message.length());
+            onTooLong.accept(message.length);
             return false;
         }
-        unsent.append(message);
+        unsent.writeBytes(message);
         return true;
     }
 
     boolean isFull()
     {
-        return unsent.length() > UNSENT_BYTES_MAX;
+        return unsent.readableBytes() > UNSENT_BYTES_MAX;
     }
 
     void flush()
     {
-        if (!unsent.isEmpty())
+        if (unsent.isReadable())
         {
-            write(ByteBuffer.wrap(unsent.toString().getBytes(ISO_8859_1)));
-            unsent.setLength(0);
+            write(unsent.nioBuffer());
+            unsent.clear();
         }
     }
 
@@ -228,7 +249,7 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
         }
         if (bytes.hasRemaining())
         {
-            written = channel.writeAndFlush(Unpooled.wrappedBuffer(bytes));
+            written = channel.writeAndFlush(Unpooled.copiedBuffer(bytes));
         }
     }
 

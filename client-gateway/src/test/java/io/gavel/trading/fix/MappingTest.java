@@ -5,9 +5,11 @@ import io.gavel.schema.OrdType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import quickfix.Message;
+import quickfix.SessionID;
 import quickfix.ValidationSettings;
 
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 
@@ -50,9 +52,9 @@ class MappingTest
     {
         return EnumSet.allOf(mapping.type).stream().filter(value -> !"NULL_VAL".equals(value.name())).filter(value ->
         {
-            final Message message = new Message();
+            final Fields message = new Fields();
             mapping.write(message, value, version);
-            return isReadBack ? mapping.read(message) != value : !message.isSetField(mapping.tag);
+            return isReadBack ? mapping.read(message) != value : !message.has(mapping.tag);
         }).toList();
     }
 
@@ -60,7 +62,10 @@ class MappingTest
     @EnumSource
     void shouldWriteNewsThatEachVersionAccepts(final FixVersion version)
     {
-        assertDoesNotThrow(
-            () -> version.dictionary().validate(Reports.news("headline", "text"), true, new ValidationSettings()));
+        final byte[] bytes = new MessageWriter(new SessionID(version.beginString(), "GAVEL", "ANN"))
+            .write(Reports.news("headline", "text"), 1, Instant.EPOCH);
+        final String news = new String(bytes, StandardCharsets.ISO_8859_1);
+
+        assertDoesNotThrow(() -> version.dictionary().validate(version.parse(news), true, new ValidationSettings()));
     }
 }

@@ -8,8 +8,8 @@ import quickfix.SessionID;
 import java.time.Instant;
 import java.util.Random;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 class MessageWriterTest
 {
@@ -21,19 +21,21 @@ class MessageWriterTest
         final MessageWriter writer = new MessageWriter(new SessionID(version.beginString(), "GAVEL", "BOB"));
         for (int seqNum = 1; seqNum < 1_000; seqNum++)
         {
-            final Message message = Reports.message("8");
-            for (int count = random.nextInt(30); count > 0; count--)
+            final Outgoing outgoing = new Outgoing("8");
+            final Message message = PlainMessages.of("8");
+            random.ints(random.nextInt(30), 200, 20_000).sorted().forEach(tag ->
             {
-                final String letter = Character.toString(32 + random.nextInt(224));
-                message.setString(36 + random.nextInt(20_000), letter.repeat(count));
-            }
-            (random.nextBoolean() ? Route.NONE : new Route("57=DESK\001128=FUND\001")).address(message);
-            final String written = writer.write(message, seqNum, Instant.parse("2030-01-02T03:04:05.006Z"));
+                final String value = Character.toString(32 + random.nextInt(224)).repeat(1 + random.nextInt(30));
+                outgoing.set(tag, value);
+                message.setString(tag, value);
+            });
+            final Route route = random.nextBoolean() ? Route.NONE : new Route("57=DESK\001128=FUND\001");
+            route.address(message);
+            final byte[] written = writer.write(outgoing.via(route), seqNum, Instant.parse("2030-01-02T03:04:05.006Z"));
 
             Broker.with(message,
                 "8=" + version.beginString() + "|34=" + seqNum + "|49=GAVEL|56=BOB|52=20300102-03:04:05.006");
-            assertEquals(message.toString(), written);
+            assertEquals(message.toString(), new String(written, ISO_8859_1));
         }
-        assertFalse(MessageWriter.writes(Reports.news("with", "a group")));
     }
 }
