@@ -55,13 +55,13 @@ public record Listing(int instrumentId, String symbol, Asset base, Asset quote, 
     /** The price step, for one of the base asset. */
     public BigDecimal tick()
     {
-        return trimmed(BigDecimal.valueOf(tickSize, TICK_SIZE_DECIMALS));
+        return trimmed(tickSize, TICK_SIZE_DECIMALS);
     }
 
     /** The smallest quantity. */
     public BigDecimal lot()
     {
-        return trimmed(base.toDecimal(lotSize));
+        return trimmed(lotSize, base.decimals());
     }
 
     /** A price as people read it, with as many decimals as a tick has. */
@@ -175,6 +175,13 @@ public record Listing(int instrumentId, String symbol, Asset base, Asset quote, 
             throw new IllegalArgumentException(what + " " + value.toPlainString() + " is too large");
         }
         return parts[0].longValueExact();
+    }
+
+    /** Each price that is shown needs this, and BigDecimal takes several times as long. */
+    private static BigDecimal trimmed(final long units, final int decimals)
+    {
+        final boolean endsInZero = decimals > 0 && units % 10 == 0;
+        return endsInZero ? trimmed(units / 10, decimals - 1) : BigDecimal.valueOf(units, decimals);
     }
 
     private static BigDecimal trimmed(final BigDecimal value)

@@ -53,12 +53,18 @@ final class FixTime
 
     static String text(final Instant time)
     {
+        return second(time) + Integer.toString(1_000 + time.getNano() / NANOS_PER_MILLI).substring(1);
+    }
+
+    /** The text up to its point. */
+    static String second(final Instant time)
+    {
         Second known = written;
         if (known.epochSecond != time.getEpochSecond())
         {
             known = Second.of(time.getEpochSecond());
             written = known;
         }
-        return known.text + Integer.toString(1_000 + time.getNano() / NANOS_PER_MILLI).substring(1);
+        return known.text;
     }
 }

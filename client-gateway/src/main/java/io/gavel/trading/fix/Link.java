@@ -45,6 +45,7 @@ import quickfix.field.TestMessageIndicator;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -636,7 +637,7 @@ final class Link extends ApplicationAdapter
     {
         counts.sent.increment();
         // By the engine's clock, as the session's other messages.
-        final byte[] text = writer.write(message.via(logonRoute), store.getNextSenderMsgSeqNum(),
+        final ByteBuffer text = writer.write(message.via(logonRoute), store.getNextSenderMsgSeqNum(),
             Instant.ofEpochMilli(SystemTime.currentTimeMillis()));
         store.addMessage(message.type, text);
         if (session.isLoggedOn())
@@ -658,7 +659,7 @@ final class Link extends ApplicationAdapter
 
     private static int entries(final Outgoing message)
     {
-        return message.entries(NoMDEntries.FIELD).size();
+        return message.entryCount(NoMDEntries.FIELD);
     }
 
     /** For any thread. */

@@ -137,13 +137,20 @@ final class Mapping<E extends Enum<E>>
     }
 
     /** Sets the tag, unless the version has no value for it. */
-    void write(final Fields fields, final E meaning, final FixVersion version)
+    void write(final FieldWriter fields, final E meaning, final FixVersion version)
     {
-        final String value = written.computeIfAbsent(version, this::valuesIn).get(meaning);
+        final String value = value(meaning, version);
         if (value != null)
         {
             fields.set(tag, value);
         }
+    }
+
+    /** Null where the version has none. */
+    String value(final E meaning, final FixVersion version)
+    {
+        final Map<E, String> known = written.get(version);
+        return (known != null ? known : written.computeIfAbsent(version, this::valuesIn)).get(meaning);
     }
 
     private Map<E, String> valuesIn(final FixVersion version)

@@ -83,7 +83,7 @@ final class MarketFeed implements Upstream.Listener
         {
             return;
         }
-        final List<Fields> changes = new ArrayList<>();
+        final List<FieldWriter> changes = new ArrayList<>();
         if (bookMessage != book.message)
         {
             sides.forEach(side -> side.update(changes));
@@ -151,14 +151,14 @@ final class MarketFeed implements Upstream.Listener
 
     private Outgoing snapshot()
     {
-        final List<Fields> entries = new ArrayList<>();
+        final List<FieldWriter> entries = new ArrayList<>();
         for (final BookSide side : sides)
         {
             side.best().forEach(price -> entries.add(withLevel(entry(side.entryType), side.levels.get(price))));
         }
         if (null != trades && trades.message.hasNonNull("last"))
         {
-            final Fields last = entry(MDEntryType.TRADE);
+            final FieldWriter last = entry(MDEntryType.TRADE);
             last.set(MDEntryPx.FIELD, trades.message.get("last").asString());
             last.set(MDEntrySize.FIELD, trades.message.get("lastSize").asString());
             entries.add(last);
@@ -168,16 +168,19 @@ final class MarketFeed implements Upstream.Listener
         return snapshot;
     }
 
-    private Outgoing refresh(final String type, final List<Fields> entries)
+    private Outgoing refresh(final String type, final List<FieldWriter> entries)
     {
         final Outgoing refresh = new Outgoing(type);
         refresh.set(MDReqID.FIELD, request.id);
-        refresh.set(NoMDEntries.FIELD, entries.size());
+        if (entries.isEmpty())
+        {
+            refresh.set(NoMDEntries.FIELD, 0);
+        }
         entries.forEach(entry -> refresh.addEntry(NoMDEntries.FIELD, entry));
         return refresh;
     }
 
-    private Fields trade(final JsonNode trade)
+    private FieldWriter trade(final JsonNode trade)
     {
         final char action = switch (trade.get("type").asString())
         {
@@ -185,7 +188,7 @@ final class MarketFeed implements Upstream.Listener
             case "correction" -> MDUpdateAction.CHANGE;
             default -> MDUpdateAction.NEW;
         };
-        final Fields entry = new Fields();
+        final FieldWriter entry = new FieldWriter();
         entry.set(MDUpdateAction.FIELD, action);
         if (MDUpdateAction.DELETE == action)
         {
@@ -202,23 +205,23 @@ final class MarketFeed implements Upstream.Listener
         return entry;
     }
 
-    private static Fields entry(final char entryType)
+    private static FieldWriter entry(final char entryType)
     {
-        final Fields entry = new Fields();
+        final FieldWriter entry = new FieldWriter();
         entry.set(MDEntryType.FIELD, entryType);
         return entry;
     }
 
-    private Fields increment(final char action, final char entryType)
+    private FieldWriter increment(final char action, final char entryType)
     {
-        final Fields entry = new Fields();
+        final FieldWriter entry = new FieldWriter();
         entry.set(MDUpdateAction.FIELD, action);
         entry.set(MDEntryType.FIELD, entryType);
         entry.set(Symbol.FIELD, symbol);
         return entry;
     }
 
-    private static Fields withLevel(final Fields entry, final JsonNode level)
+    private static FieldWriter withLevel(final FieldWriter entry, final JsonNode level)
     {
         entry.set(MDEntryPx.FIELD, level.get(0).asString());
         entry.set(MDEntrySize.FIELD, level.get(1).asString());
@@ -248,7 +251,7 @@ final class MarketFeed implements Upstream.Listener
         }
 
         /** Levels that leave come before those that enter, so the client never has more than its depth. */
-        void update(final List<Fields> changes)
+        void update(final List<FieldWriter> changes)
         {
             final Set<BigDecimal> best = best();
             final Set<BigDecimal> prices = new LinkedHashSet<>();
@@ -275,7 +278,7 @@ final class MarketFeed implements Upstream.Listener
                 }
                 else if (null != told.remove(price))
                 {
-                    final Fields gone = increment(MDUpdateAction.DELETE, entryType);
+                    final FieldWriter gone = increment(MDUpdateAction.DELETE, entryType);
                     gone.set(MDEntryPx.FIELD, price.toPlainString());
                     changes.add(gone);
                 }

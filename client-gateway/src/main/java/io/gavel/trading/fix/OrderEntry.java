@@ -152,8 +152,9 @@ final class OrderEntry
     {
         final Route route = request.is(MsgType.NEW_ORDER_SINGLE) || request.is(MsgType.ORDER_CANCEL_REPLACE_REQUEST) ?
             request.route() : Route.NONE;
-        return venue.send(participantId, deadline, trader -> command.apply(journal.naming(trader, route)))
-            .thenCompose(venue::delivered);
+        final CompletableFuture<T> answer =
+            venue.send(participantId, deadline, trader -> command.apply(journal.naming(trader, route)));
+        return venue.isEmbedded() ? answer.thenCompose(venue::delivered) : answer;
     }
 
     private CompletableFuture<? extends Report> massCancel(final Request request, final Instant deadline)
@@ -205,8 +206,8 @@ final class OrderEntry
     }
 
     /** It waits where the ClOrdID has to be looked up, so that no later command passes this one. */
-    private CompletableFuture<? extends Report> unlessIdIsTaken(
-        final Request request, final Supplier<CompletableFuture<? extends Report>> command)
+    private <T> CompletableFuture<T> unlessIdIsTaken(
+        final Request request, final Supplier<CompletableFuture<T>> command)
     {
         return trading.withClOrdId(
             participantId, request.text(ClOrdID.FIELD), instrument(request.text(Symbol.FIELD)), isTaken ->
@@ -215,7 +216,7 @@ final class OrderEntry
             {
                 throw new CommandRejectedException("another order has this ClOrdID", RejectReason.DUPLICATE_CL_ORD_ID);
             }
-            return command.get().thenApply(Report.class::cast);
+            return command.get();
         });
     }
 

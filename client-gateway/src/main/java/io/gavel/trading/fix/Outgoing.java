@@ -1,7 +1,7 @@
 package io.gavel.trading.fix;
 
 /** The body of an application message for the broker, and what its header needs beside the session's own fields. */
-final class Outgoing extends Fields
+final class Outgoing extends FieldWriter
 {
     final String type;
     Route route = Route.NONE;

@@ -103,7 +103,7 @@ final class PartyFields
     }
 
     /** Lists what was passed over. An engine that uses only the standard's fields gets no such tag unasked. */
-    void tellNotRecorded(final Fields answer, final boolean isAsked)
+    void tellNotRecorded(final Outgoing answer, final boolean isAsked)
     {
         if ((isAsked || hasDemands) && !notRecorded.isEmpty())
         {
@@ -237,7 +237,8 @@ final class PartyFields
      * @param isMifid whether the reader knows the source P, the role 122 and the tags 2376 and 2593. The standard's
      *                dictionaries of these versions don't.
      */
-    static void write(final OrderParties parties, final Fields report, final FixVersion version, final boolean isMifid)
+    static void write(
+        final OrderParties parties, final Outgoing report, final FixVersion version, final boolean isMifid)
     {
         if (parties.isEmpty())
         {
@@ -266,7 +267,7 @@ final class PartyFields
             }
             if (isMifid)
             {
-                final Fields attribute = new Fields();
+                final FieldWriter attribute = new FieldWriter();
                 attribute.set(ATTRIBUTE_TYPE, ALGORITHMIC_ORDER);
                 attribute.set(ATTRIBUTE_VALUE, parties.isAlgorithmic());
                 report.addEntry(ATTRIBUTES, attribute);
@@ -274,9 +275,10 @@ final class PartyFields
         }
     }
 
-    private static Fields entry(final Role role, final Party party, final FixVersion version, final boolean isMifid)
+    private static FieldWriter entry(
+        final Role role, final Party party, final FixVersion version, final boolean isMifid)
     {
-        final Fields entry = new Fields();
+        final FieldWriter entry = new FieldWriter();
         final boolean isWord = !isMifid && party.code() <= Party.NORE.code();
         entry.set(PartyID.FIELD, isWord ? party.toString() : Long.toString(party.code()));
         entry.set(PartyIDSource.FIELD, isMifid ? SHORT_CODE : PROPRIETARY);

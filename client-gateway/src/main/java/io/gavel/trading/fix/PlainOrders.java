@@ -1,5 +1,6 @@
 package io.gavel.trading.fix;
 
+import org.agrona.collections.Int2ObjectHashMap;
 import quickfix.DataDictionary;
 import quickfix.FieldConvertError;
 import quickfix.SessionID;
@@ -18,18 +19,19 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import static io.gavel.trading.fix.Fields.SOH;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
  * Reads an order, a cancel or a replace in one pass, if the engine is sure to accept it: it is valid, has no groups, is
- * no repeat, and has the expected number. It refuses nothing. Any other message is left to the engine.
+ * no repeat, and has the expected number. It refuses nothing. Any other message is left to the engine. For the
+ * link's cycles.
  */
 final class PlainOrders
 {
     // Half of what the engine allows.
     private static final long LATENCY_MS_MAX = TimeUnit.SECONDS.toMillis(60);
     private static final int TRAILER_LENGTH = "10=000\001".length();
-    private static final int TAG_DIGITS_MAX = 5;
+    private static final int CHECKSUM_DIGITS = 3;
+    private static final int VALUE_LENGTH_MAX = 100;
     private static final int NUMBER_LENGTH_MAX = 18;
     // The session's own fields, and those of a route.
     private static final int[] HEADER_TAGS = {34, 49, 52, 56, 50, 57, 115, 116, 142, 143, 144};
@@ -40,6 +42,8 @@ final class PlainOrders
     private final SessionID id;
     private final String begin;
     private final List<Kind> kinds;
+    // By tag. Most values are those of the order before, and need no copy and no check.
+    private final Int2ObjectHashMap<String> lastValues = new Int2ObjectHashMap<>();
 
     private record Rule(boolean isOfHeader, boolean isRequired, Predicate<String> allows)
     {
@@ -142,40 +146,64 @@ final class PlainOrders
 
     private static boolean hasRightChecksum(final String text)
     {
-        final int digitsAt = text.length() - "000\001".length();
-        return isDigits(text, digitsAt, text.length() - 1) && Integer.parseInt(text, digitsAt, text.length() - 1, 10) ==
-            MessageWriter.checksum(text.getBytes(ISO_8859_1), 0, text.length() - TRAILER_LENGTH);
+        int sum = 0;
+        for (int i = 0; i < text.length() - TRAILER_LENGTH; i++)
+        {
+            sum += text.charAt(i);
+        }
+        final int end = text.length() - 1;
+        return isDigits(text, end - CHECKSUM_DIGITS, end) &&
+            Integer.parseInt(text, end - CHECKSUM_DIGITS, end, 10) == (sum & 0xFF);
     }
 
     private Incoming split(final String text, final int from, final Kind kind)
     {
         final Fields header = new Fields();
         final Fields body = new Fields();
-        header.set(BeginString.FIELD, id.getBeginString());
+        header.add(BeginString.FIELD, id.getBeginString());
         int required = 0;
         int at = from;
         while (at < text.length() - TRAILER_LENGTH)
         {
-            final int equals = text.indexOf('=', at);
-            final int end = text.indexOf(SOH, equals);
-            final boolean isField = equals - at <= TAG_DIGITS_MAX && isDigits(text, at, equals) && equals + 1 < end;
-            final int tag = isField ? Integer.parseInt(text, at, equals, 10) : 0;
-            final Rule rule = tag < kind.rules.length ? kind.rules[tag] : null;
+            int tag = 0;
+            for (; isDigits(text, at, at + 1) && tag < kind.rules.length; at++)
+            {
+                tag = 10 * tag + text.charAt(at) - '0';
+            }
+            final Rule rule = tag < kind.rules.length && text.charAt(at++) == '=' ? kind.rules[tag] : null;
             if (rule == null || rule.isOfHeader && body.size() > 0)
             {
                 return null;
             }
             final Fields section = rule.isOfHeader ? header : body;
-            final String value = text.substring(equals + 1, end);
-            if (section.has(tag) || !rule.allows.test(value))
+            final String value = value(text, at, tag, rule);
+            if (value == null || section.has(tag))
             {
                 return null;
             }
-            section.set(tag, value);
+            section.add(tag, value);
             required += rule.isRequired ? 1 : 0;
-            at = end + 1;
+            at += value.length() + 1;
         }
         return required == kind.requiredCount ? new Incoming(text, kind.type, header, body) : null;
+    }
+
+    /** Null for one that the rule does not allow. */
+    private String value(final String text, final int at, final int tag, final Rule rule)
+    {
+        final int end = text.indexOf(SOH, at);
+        final String last = lastValues.get(tag);
+        if (last != null && last.length() == end - at && text.startsWith(last, at))
+        {
+            return last;
+        }
+        final String value = text.substring(at, end);
+        if (value.isEmpty() || value.length() > VALUE_LENGTH_MAX || !rule.allows.test(value))
+        {
+            return null;
+        }
+        lastValues.put(tag, value);
+        return value;
     }
 
     private boolean isNext(final Fields header, final int expectedSeqNum, final long nowMs)

@@ -66,6 +66,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.UUID;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -74,6 +75,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 final class Reports
 {
     private static final String NO_SYMBOL = "[N/A]";
+    private static final String NO_SIDE = String.valueOf(quickfix.field.Side.UNDISCLOSED);
     private static final String STATUS_EXEC_ID = "0";
 
     private final FixVersion version;
@@ -123,12 +125,12 @@ final class Reports
         // A change that came by another way, and kept the ClOrdID, answers no replace request.
         final boolean isUnsolicited = event.execType() == ExecType.REPLACED &&
             (event.origClOrdId().isEmpty() || event.origClOrdId().equals(event.clOrdId()));
-        final Outgoing report = order(
-            attributed, isUnsolicited ? ExecType.RESTATED : event.execType(), Long.toString(event.execId()));
-        setTime(report, TransactTime.FIELD, Instant.ofEpochSecond(0, event.timeNs()));
-        if (request != null && request.is(MsgType.ORDER_CANCEL_REQUEST))
+        final boolean answersCancel = request != null && request.is(MsgType.ORDER_CANCEL_REQUEST);
+        final Outgoing report = order(attributed, isUnsolicited ? ExecType.RESTATED : event.execType(),
+            Long.toString(event.execId()), answersCancel ? request : null);
+        report.set(TransactTime.FIELD, Instant.ofEpochSecond(0, event.timeNs()));
+        if (answersCancel)
         {
-            echo(request, report, ClOrdID.FIELD);
             report.set(OrigClOrdID.FIELD, event.clOrdId());
         }
         else if (!event.origClOrdId().isEmpty() && !isUnsolicited)
@@ -136,13 +138,13 @@ final class Reports
             report.set(OrigClOrdID.FIELD, event.origClOrdId());
         }
         final boolean hasParties = !attributed.parties().isEmpty();
-        if ((hasParties || isMifid) && request != null && !request.is(MsgType.ORDER_CANCEL_REQUEST))
+        if ((hasParties || isMifid) && request != null && !answersCancel)
         {
             new PartyFields(request.body(), hasParties).tellNotRecorded(report, isMifid);
         }
         if (event.matchId() != 0)
         {
-            report.set(UserTags.MATCH_ID, Long.toString(event.matchId()));
+            report.set(UserTags.MATCH_ID, event.matchId());
             report.set(LastPx.FIELD, event.lastPx());
             report.set(LastQty.FIELD, event.lastQty());
             report.set(Commission.FIELD, event.fee());
@@ -167,7 +169,7 @@ final class Reports
 
     Outgoing status(final Request request, final Attributed newest)
     {
-        final Outgoing report = order(newest, ExecType.ORDER_STATUS, STATUS_EXEC_ID);
+        final Outgoing report = order(newest, ExecType.ORDER_STATUS, STATUS_EXEC_ID, null);
         echo(request, report, OrdStatusReqID.FIELD, MassStatusReqID.FIELD);
         // The order may have been replaced since it had the id that is asked for.
         request.given(ClOrdID.FIELD).filter(asked -> !asked.equals(newest.order().last().clOrdId()))
@@ -266,9 +268,9 @@ final class Reports
     private Outgoing besideOrder(final Request request, final Refusal refusal, final Attributed order)
     {
         final Outgoing report = request.is(MsgType.NEW_ORDER_SINGLE) ?
-            order(order, ExecType.REJECTED, rejectionId(request, refusal.eventSeq)) : status(request, order);
+            order(order, ExecType.REJECTED, rejectionId(request, refusal.eventSeq), null) : status(request, order);
         echo(request, report, ClOrdID.FIELD);
-        setTime(report, TransactTime.FIELD, clock.instant());
+        report.set(TransactTime.FIELD, clock.instant());
         Mapping.ORD_REJ_REASON.write(report, refusal.reason, version);
         return explained(report, refusal);
     }
@@ -278,6 +280,12 @@ final class Reports
         final Outgoing report = request.is(MsgType.NEW_ORDER_SINGLE) ?
             blank(ExecType.REJECTED, OrdStatus.REJECTED, rejectionId(request, refusal.eventSeq)) :
             blank(ExecType.ORDER_STATUS, OrdStatus.REJECTED, STATUS_EXEC_ID);
+        report.set(OrderID.FIELD, Request.NO_ID);
+        report.set(Symbol.FIELD, NO_SYMBOL);
+        report.set(Mapping.SIDE.tag, NO_SIDE);
+        report.set(LeavesQty.FIELD, 0);
+        report.set(CumQty.FIELD, 0);
+        report.set(AvgPx.FIELD, 0);
         echo(request, report, ClOrdID.FIELD, Account.FIELD, Symbol.FIELD, Mapping.SIDE.tag, Mapping.ORD_TYPE.tag,
             OrderQty.FIELD, CashOrderQty.FIELD, Price.FIELD, OrdStatusReqID.FIELD, MassStatusReqID.FIELD);
         if (request.is(MsgType.NEW_ORDER_SINGLE))
@@ -286,12 +294,13 @@ final class Reports
             PartyFields.write(given.parties(), report, version, isMifid);
             given.tellNotRecorded(report, isMifid || refusal.reason == RejectReason.PARTIES_REQUIRED);
         }
-        setTime(report, TransactTime.FIELD, clock.instant());
+        report.set(TransactTime.FIELD, clock.instant());
         Mapping.ORD_REJ_REASON.write(report, refusal.reason, version);
         return explained(report, refusal);
     }
 
-    private Outgoing order(final Attributed recorded, final ExecType type, final String execId)
+    /** @param cancel whose ClOrdID takes the place of the order's; else null. */
+    private Outgoing order(final Attributed recorded, final ExecType type, final String execId, final Request cancel)
     {
         final OrderRecord order = recorded.order().standing();
         final ExecutionReport last = order.last();
@@ -300,18 +309,24 @@ final class Reports
             blank(type, last.ordStatus() == OrdStatus.NULL_VAL ? OrdStatus.FILLED : last.ordStatus(), execId);
         report.set(OrderID.FIELD, orderId(order));
         // The id of a rejected order is whatever its sender wrote.
-        if (!last.clOrdId().isEmpty() && last.rejectReason() != RejectReason.INVALID_CL_ORD_ID &&
-            last.clOrdId().indexOf('\001') < 0)
+        final boolean hasValidId = !last.clOrdId().isEmpty() && last.rejectReason() != RejectReason.INVALID_CL_ORD_ID &&
+            last.clOrdId().indexOf(Fields.SOH) < 0;
+        if (cancel != null)
+        {
+            echo(cancel, report, ClOrdID.FIELD);
+        }
+        else if (hasValidId)
         {
             report.set(ClOrdID.FIELD, last.clOrdId());
         }
-        report.set(Account.FIELD, Long.toString(last.accountId()));
+        report.set(Account.FIELD, last.accountId());
         report.set(Symbol.FIELD, last.instrument() == null ? NO_SYMBOL : last.symbol());
         setTerms(report, last, order.terms());
         PartyFields.write(recorded.parties(), report, version, isMifid);
         report.set(LeavesQty.FIELD, last.leavesQty());
         report.set(CumQty.FIELD, last.cumQty());
-        setUnlessZero(report, AvgPx.FIELD, order.averagePrice());
+        final BigDecimal averagePrice = order.averagePrice();
+        report.set(AvgPx.FIELD, averagePrice == null || averagePrice.signum() == 0 ? BigDecimal.ZERO : averagePrice);
         if (!order.isCostKnown())
         {
             report.set(Text.FIELD, "AvgPx is not known: earlier fills are not kept");
@@ -330,7 +345,7 @@ final class Reports
 
     private void setTerms(final Outgoing report, final ExecutionReport last, final Terms terms)
     {
-        Mapping.SIDE.write(report, last.side(), version);
+        report.set(Mapping.SIDE.tag, Objects.requireNonNullElse(Mapping.SIDE.value(last.side(), version), NO_SIDE));
         Mapping.ORD_TYPE.write(report, last.ordType(), version);
         Mapping.TIME_IN_FORCE.write(report, last.timeInForce(), version);
         if (version == FixVersion.FIX42 && last.timeInForce() == TimeInForce.AT_THE_CLOSE)
@@ -347,7 +362,7 @@ final class Reports
         setUnlessZero(report, MinQty.FIELD, terms.minQty());
         if (terms.expireTime() != null)
         {
-            setTime(report, ExpireTime.FIELD, terms.expireTime());
+            report.set(ExpireTime.FIELD, terms.expireTime());
         }
         if (terms.postOnly() != null)
         {
@@ -355,21 +370,16 @@ final class Reports
         }
     }
 
-    /** An ExecutionReport with all tags that are required. */
+    /** An ExecutionReport that says nothing of its order yet. */
     private Outgoing blank(final ExecType type, final OrdStatus status, final String execId)
     {
         final Outgoing report = new Outgoing(MsgType.EXECUTION_REPORT);
-        report.set(OrderID.FIELD, Request.NO_ID);
         report.set(ExecID.FIELD, execId);
-        report.set(Symbol.FIELD, NO_SYMBOL);
-        report.set(Mapping.SIDE.tag, quickfix.field.Side.UNDISCLOSED);
-        report.set(LeavesQty.FIELD, 0);
-        report.set(CumQty.FIELD, 0);
-        report.set(AvgPx.FIELD, 0);
         Mapping.ORD_STATUS.write(report, status, version);
+        report.set(Mapping.EXEC_TYPE.tag, Objects.requireNonNullElse(
+            Mapping.EXEC_TYPE.value(type, version), Mapping.ORD_STATUS.value(status, version)));
         if (version == FixVersion.FIX42)
         {
-            report.set(Mapping.EXEC_TYPE.tag, report.text(Mapping.ORD_STATUS.tag));
             report.set(ExecTransType.FIELD, switch (type)
             {
                 case TRADE_CANCEL -> ExecTransType.CANCEL;
@@ -382,7 +392,6 @@ final class Reports
                 report.set(Mapping.ORD_STATUS.tag, quickfix.field.OrdStatus.REPLACED);
             }
         }
-        Mapping.EXEC_TYPE.write(report, type, version);
         return report;
     }
 
@@ -415,7 +424,7 @@ final class Reports
     static Outgoing news(final String headline, final String text)
     {
         final Outgoing news = new Outgoing(MsgType.NEWS);
-        final Fields line = new Fields();
+        final FieldWriter line = new FieldWriter();
         line.set(Text.FIELD, text);
         news.set(Headline.FIELD, headline);
         news.addEntry(LinesOfText.FIELD, line);
@@ -443,10 +452,5 @@ final class Reports
         {
             message.set(tag, value);
         }
-    }
-
-    private static void setTime(final Outgoing message, final int tag, final Instant time)
-    {
-        message.set(tag, FixTime.text(time));
     }
 }

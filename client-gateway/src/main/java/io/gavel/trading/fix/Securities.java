@@ -81,7 +81,9 @@ final class Securities
         {
             final Outgoing definition = answer(MsgType.SECURITY_DEFINITION, request, found.size());
             definition.set(SecurityResponseType.FIELD, SecurityResponseType.LIST_OF_SECURITIES_RETURNED_PER_REQUEST);
-            describe(instrument, definition);
+            definition.set(Symbol.FIELD, instrument.symbol());
+            definition.set(Currency.FIELD, instrument.quote().symbol());
+            definition.set(Text.FIELD, steps(instrument));
             out.accept(definition);
         }
     }
@@ -102,31 +104,30 @@ final class Securities
     }
 
     /** The versions order the fields differently. */
-    private static Fields entry(final Listing instrument, final boolean isFix50)
+    private static FieldWriter entry(final Listing instrument, final boolean isFix50)
     {
-        final Fields entry = new Fields();
+        final FieldWriter entry = new FieldWriter();
         entry.set(Symbol.FIELD, instrument.symbol());
         if (isFix50)
         {
             entry.set(MinPriceIncrement.FIELD, instrument.tick());
             entry.set(MinTradeVol.FIELD, instrument.lot());
+            entry.set(RoundLot.FIELD, instrument.lot());
+            entry.set(Currency.FIELD, instrument.quote().symbol());
         }
         else
         {
             entry.set(Currency.FIELD, instrument.quote().symbol());
+            entry.set(RoundLot.FIELD, instrument.lot());
+            entry.set(MinTradeVol.FIELD, instrument.lot());
         }
-        entry.set(RoundLot.FIELD, instrument.lot());
-        entry.set(MinTradeVol.FIELD, instrument.lot());
-        describe(instrument, entry);
+        entry.set(Text.FIELD, steps(instrument));
         return entry;
     }
 
-    private static void describe(final Listing instrument, final Fields fields)
+    /** Only FIX 5.0 has tags for both. */
+    private static String steps(final Listing instrument)
     {
-        fields.set(Symbol.FIELD, instrument.symbol());
-        fields.set(Currency.FIELD, instrument.quote().symbol());
-        // Only FIX 5.0 has tags for both.
-        fields.set(
-            Text.FIELD, "tick " + instrument.tick().toPlainString() + " lot " + instrument.lot().toPlainString());
+        return "tick " + instrument.tick().toPlainString() + " lot " + instrument.lot().toPlainString();
     }
 }

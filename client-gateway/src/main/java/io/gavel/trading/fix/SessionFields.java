@@ -40,10 +40,14 @@ final class SessionFields
     static Optional<FieldException> refusal(final Incoming message)
     {
         final Fields header = message.header();
-        final Rule destination =
-            new Rule(DeliverToCompID.FIELD, header.text(TargetCompID.FIELD, NO_VALUE), "the venue passes nothing on");
-        return refusal(header, List.of(destination)).or(() -> refusal(header, HEADER))
-            .or(() -> refusal(message.body(), message.body().has(EncryptMethod.FIELD) ? LOGON : List.of()));
+        final String destination = header.text(DeliverToCompID.FIELD);
+        if (destination != null && !destination.equals(header.text(TargetCompID.FIELD)))
+        {
+            return refusal(DeliverToCompID.FIELD, "the venue passes nothing on");
+        }
+        final Optional<FieldException> ofHeader = refusal(header, HEADER);
+        final boolean isLogon = message.body().has(EncryptMethod.FIELD);
+        return ofHeader.isEmpty() && isLogon ? refusal(message.body(), LOGON) : ofHeader;
     }
 
     private static Optional<FieldException> refusal(final Fields fields, final List<Rule> rules)
@@ -52,11 +56,16 @@ final class SessionFields
         {
             if (!rule.allowed.equals(fields.text(rule.tag, rule.allowed)))
             {
-                final String name = FixVersion.FIX50SP2.transportDictionary().getFieldName(rule.tag);
-                return Optional.of(new FieldException(SessionRejectReason.VALUE_IS_INCORRECT,
-                    name + " (" + rule.tag + ") is not supported: " + rule.advice, rule.tag));
+                return refusal(rule.tag, rule.advice);
             }
         }
         return Optional.empty();
+    }
+
+    private static Optional<FieldException> refusal(final int tag, final String advice)
+    {
+        final String name = FixVersion.FIX50SP2.transportDictionary().getFieldName(tag);
+        return Optional.of(new FieldException(
+            SessionRejectReason.VALUE_IS_INCORRECT, name + " (" + tag + ") is not supported: " + advice, tag));
     }
 }

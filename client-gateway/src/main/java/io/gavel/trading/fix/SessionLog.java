@@ -3,6 +3,7 @@ package io.gavel.trading.fix;
 import quickfix.Log;
 
 import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -34,11 +35,11 @@ final class SessionLog implements Log
         log(Level.TRACE, message);
     }
 
-    void onOutgoing(final byte[] message)
+    void onOutgoing(final ByteBuffer message)
     {
         if (LOGGER.isLoggable(Level.TRACE))
         {
-            onOutgoing(new String(message, ISO_8859_1));
+            onOutgoing(ISO_8859_1.decode(message.duplicate()).toString());
         }
     }
 

@@ -14,16 +14,17 @@ import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.Date;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,7 +60,9 @@ final class SessionStore implements MessageStore, AutoCloseable
     private final Retention retention;
     private final StoreLock lock;
     private final Segments segments;
-    private final Map<Mark, Long> marks = new EnumMap<>(Mark.class);
+    // By their ordinals.
+    private final long[] values = new long[Mark.values().length];
+    private final Set<Mark> marks = EnumSet.noneOf(Mark.class);
     private final Set<Mark> changed = EnumSet.noneOf(Mark.class);
     private final Map<Long, String> requests = new LinkedHashMap<>();
     private final Long2ObjectHashMap<Route> orders = new Long2ObjectHashMap<>();
@@ -194,7 +197,7 @@ final class SessionStore implements MessageStore, AutoCloseable
             final String text = from.readCharSequence(from.readInt(), ISO_8859_1).toString();
             switch (kind)
             {
-                case MARK -> marks.put(Mark.valueOf(text), number);
+                case MARK -> put(Mark.valueOf(text), number);
                 case REQUEST -> requests.put(number, text);
                 case ANSWERED -> requests.remove(number);
                 case ORDER -> orders.put(number, text.isEmpty() ? Route.NONE : new Route(text));
@@ -206,11 +209,7 @@ final class SessionStore implements MessageStore, AutoCloseable
 
     private void write(final char kind, final long number, final String text)
     {
-        write(kind, number, text.getBytes(ISO_8859_1));
-    }
-
-    private void write(final char kind, final long number, final byte[] bytes)
-    {
+        final byte[] bytes = text.getBytes(ISO_8859_1);
         record.writeByte(kind).writeLong(number).writeInt(bytes.length).writeBytes(bytes);
     }
 
@@ -231,6 +230,7 @@ final class SessionStore implements MessageStore, AutoCloseable
     void clear()
     {
         marks.clear();
+        Arrays.fill(values, 0);
         changed.clear();
         requests.clear();
         orders.clear();
@@ -248,18 +248,24 @@ final class SessionStore implements MessageStore, AutoCloseable
 
     boolean has(final Mark mark)
     {
-        return marks.containsKey(mark);
+        return marks.contains(mark);
     }
 
     long get(final Mark mark)
     {
-        return marks.getOrDefault(mark, 0L);
+        return values[mark.ordinal()];
     }
 
     void set(final Mark mark, final long value)
     {
-        marks.put(mark, value);
+        put(mark, value);
         changed.add(mark);
+    }
+
+    private void put(final Mark mark, final long value)
+    {
+        values[mark.ordinal()] = value;
+        marks.add(mark);
     }
 
     void raise(final Mark mark, final long value)
@@ -366,7 +372,7 @@ final class SessionStore implements MessageStore, AutoCloseable
         if (mustBeginFile || segments.isFull() || nowMs - get(Mark.BEGUN_MS) > DAY_MS)
         {
             set(Mark.BEGUN_MS, nowMs);
-            marks.forEach((mark, value) -> write(MARK, value, mark.name()));
+            marks.forEach(mark -> write(MARK, get(mark), mark.name()));
             requests.forEach((id, text) -> write(REQUEST, id, text));
             orders.forEachLong((orderId, route) -> write(ORDER, orderId, route.fields()));
             segments.begin(record, firstUnwrittenSeqNum, writtenMs);
@@ -393,24 +399,25 @@ final class SessionStore implements MessageStore, AutoCloseable
     @Override
     public boolean set(final int seqNum, final String message)
     {
-        keep(seqNum, MessageUtils.getStringField(message, MsgType.FIELD), message.getBytes(ISO_8859_1));
+        keep(seqNum, MessageUtils.getStringField(message, MsgType.FIELD), ByteBuffer.wrap(message.getBytes(ISO_8859_1)));
         return true;
     }
 
     /** Takes the message with the next number. */
-    void addMessage(final String type, final byte[] message)
+    void addMessage(final String type, final ByteBuffer message)
     {
         keep(getNextSenderMsgSeqNum(), type, message);
         incrNextSenderMsgSeqNum();
     }
 
     /** Session messages and prices are not kept: a resend fills their gap. */
-    private void keep(final int seqNum, final String type, final byte[] message)
+    private void keep(final int seqNum, final String type, final ByteBuffer message)
     {
         if (!MessageUtils.isAdminMessage(type) && !MsgType.MARKET_DATA_SNAPSHOT_FULL_REFRESH.equals(type) &&
             !MsgType.MARKET_DATA_INCREMENTAL_REFRESH.equals(type))
         {
-            write(MESSAGE, seqNum, message);
+            record.writeByte(MESSAGE).writeLong(seqNum).writeInt(message.remaining())
+                .writeBytes(message.array(), message.position(), message.remaining());
             messages++;
         }
     }

@@ -190,14 +190,14 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
     @Override
     public boolean send(final String message)
     {
-        return send(message.getBytes(ISO_8859_1));
+        return send(ByteBuffer.wrap(message.getBytes(ISO_8859_1)));
     }
 
-    boolean send(final byte[] message)
+    boolean send(final ByteBuffer message)
     {
-        if (message.length > sentBytesMax)
+        if (message.remaining() > sentBytesMax)
         {
-            onTooLong.accept(message.length);
+            onTooLong.accept(message.remaining());
             return false;
         }
         unsent.writeBytes(message);

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
@@ -43,8 +44,9 @@ public final class VenueLink
 {
     private static final int ANYBODY = -1;
 
-    // With the participant of each.
-    private final Map<CompletableFuture<?>, Integer> unanswered = new ConcurrentHashMap<>();
+    // By a serial number, as a future's own hash code is slow to make.
+    private final Map<Long, Unanswered> unanswered = new ConcurrentHashMap<>();
+    private final AtomicLong serials = new AtomicLong();
     // Retries fail with the outage of the first try, whose deadline counts for them too.
     private final Map<Throwable, Instant> deadlines = Collections.synchronizedMap(new WeakHashMap<>());
     private final Coalesced<Long> newestSeq = new Coalesced<>(this::askNewestSeq);
@@ -59,6 +61,10 @@ public final class VenueLink
     private volatile Epochs ofFirstShard = Epochs.NONE;
     // Null where the client sees one cluster.
     private ShardDesk shards;
+
+    private record Unanswered(int participantId, CompletableFuture<?> answer)
+    {
+    }
 
     /** Stands between a client and an embedded venue's answer, which it may delay or lose. */
     public interface Delivery
@@ -277,8 +283,9 @@ public final class VenueLink
     /** The same for a participant's command. On a venue with shards, only his own questions wait for it. */
     public <T> CompletableFuture<T> underWay(final int participantId, final CompletableFuture<T> answer)
     {
-        unanswered.put(answer, participantId);
-        return answer.whenComplete((value, failure) -> unanswered.remove(answer));
+        final Long serial = serials.incrementAndGet();
+        unanswered.put(serial, new Unanswered(participantId, answer));
+        return answer.whenComplete((value, failure) -> unanswered.remove(serial));
     }
 
     public int unansweredCount()
@@ -316,8 +323,8 @@ public final class VenueLink
     // A command that failed is told of to whoever sent it.
     private CompletableFuture<Void> answered(final IntPredicate isAwaited)
     {
-        return CompletableFuture.allOf(unanswered.entrySet().stream()
-            .filter(each -> isAwaited.test(each.getValue())).map(Map.Entry::getKey)
+        return CompletableFuture.allOf(unanswered.values().stream()
+            .filter(each -> isAwaited.test(each.participantId)).map(Unanswered::answer)
             .toArray(CompletableFuture[]::new)).exceptionally(failure -> null)
             .orTimeout(patience.toNanos(), TimeUnit.NANOSECONDS);
     }

@@ -73,7 +73,15 @@ public record OrderRecord(long orderId, long placedNs, ExecutionReport last, lon
     /** The average price of its trades, to a millionth of a tick; null before the first, and where not known. */
     public BigDecimal averagePrice()
     {
-        return 0 == value || !isCostKnown ? null : averagePrice(last.instrument(), BigDecimal.valueOf(value)
+        if (0 == value || !isCostKnown)
+        {
+            return null;
+        }
+        if (0 == value % last.cumQtyLots())
+        {
+            return last.instrument().price(value / last.cumQtyLots());
+        }
+        return averagePrice(last.instrument(), BigDecimal.valueOf(value)
             .divide(BigDecimal.valueOf(last.cumQtyLots()), AVERAGE_TICK_DECIMALS, RoundingMode.HALF_EVEN));
     }
 

@@ -8,10 +8,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 import quickfix.SessionID;
 import quickfix.ValidationSettings;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -53,7 +55,7 @@ class MappingTest
         return EnumSet.allOf(mapping.type).stream().filter(value -> !"NULL_VAL".equals(value.name())).filter(value ->
         {
             final Fields message = new Fields();
-            mapping.write(message, value, version);
+            Optional.ofNullable(mapping.value(value, version)).ifPresent(text -> message.add(mapping.tag, text));
             return isReadBack ? mapping.read(message) != value : !message.has(mapping.tag);
         }).toList();
     }
@@ -62,9 +64,9 @@ class MappingTest
     @EnumSource
     void shouldWriteNewsThatEachVersionAccepts(final FixVersion version)
     {
-        final byte[] bytes = new MessageWriter(new SessionID(version.beginString(), "GAVEL", "ANN"))
+        final ByteBuffer bytes = new MessageWriter(new SessionID(version.beginString(), "GAVEL", "ANN"))
             .write(Reports.news("headline", "text"), 1, Instant.EPOCH);
-        final String news = new String(bytes, StandardCharsets.ISO_8859_1);
+        final String news = StandardCharsets.ISO_8859_1.decode(bytes).toString();
 
         assertDoesNotThrow(() -> version.dictionary().validate(version.parse(news), true, new ValidationSettings()));
     }

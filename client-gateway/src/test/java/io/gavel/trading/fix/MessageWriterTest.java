@@ -5,6 +5,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import quickfix.Message;
 import quickfix.SessionID;
 
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Random;
 
@@ -26,16 +28,28 @@ class MessageWriterTest
             random.ints(random.nextInt(30), 200, 20_000).sorted().forEach(tag ->
             {
                 final String value = Character.toString(32 + random.nextInt(224)).repeat(1 + random.nextInt(30));
+                if (random.nextBoolean())
+                {
+                    outgoing.set(tag, "a first value");
+                }
                 outgoing.set(tag, value);
                 message.setString(tag, value);
+                final BigDecimal number =
+                    BigDecimal.valueOf(random.nextLong() >> random.nextInt(64), random.nextInt(-2, 20));
+                if (random.nextBoolean())
+                {
+                    outgoing.set(tag, number);
+                    message.setDecimal(tag, number);
+                }
             });
             final Route route = random.nextBoolean() ? Route.NONE : new Route("57=DESK\001128=FUND\001");
             route.address(message);
-            final byte[] written = writer.write(outgoing.via(route), seqNum, Instant.parse("2030-01-02T03:04:05.006Z"));
+            final ByteBuffer written =
+                writer.write(outgoing.via(route), seqNum, Instant.parse("2030-01-02T03:04:05.006Z"));
 
             Broker.with(message,
                 "8=" + version.beginString() + "|34=" + seqNum + "|49=GAVEL|56=BOB|52=20300102-03:04:05.006");
-            assertEquals(message.toString(), new String(written, ISO_8859_1));
+            assertEquals(message.toString(), ISO_8859_1.decode(written).toString());
         }
     }
 }

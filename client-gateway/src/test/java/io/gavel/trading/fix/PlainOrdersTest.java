@@ -10,6 +10,7 @@ import quickfix.ValidationSettings;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -25,6 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class PlainOrdersTest
 {
     private static final long NOW_MS = Instant.parse("2030-01-02T03:04:05Z").toEpochMilli();
+    private static final Map<FixVersion, PlainOrders> READERS = new EnumMap<>(FixVersion.class);
     private static final String HEADER = "34=7|49=ANN|52=20300102-03:04:05.006|56=GAVEL|";
     private static final String TERMS = "55=AAPL|54=1|60=20300102-03:04:05.006007|38=1|";
     private static final String ORDER = "35=D|" + HEADER + "11=a|21=1|" + TERMS + "40=2|44=1.00|59=3|";
@@ -111,7 +113,8 @@ class PlainOrdersTest
 
     private static Incoming read(final FixVersion version, final String text)
     {
-        return new PlainOrders(new SessionID(version.beginString(), "GAVEL", "ANN"), version).read(text, 7, NOW_MS);
+        return READERS.computeIfAbsent(version,
+            _ -> new PlainOrders(new SessionID(version.beginString(), "GAVEL", "ANN"), version)).read(text, 7, NOW_MS);
     }
 
     private static String framed(final FixVersion version, final String body)

@@ -58,7 +58,7 @@ class RequestFieldsTest extends BrokerAtVenue
                 {
                     final Message request = Broker.with(new Message(), "8=" + version.beginString() + "|35=" + type);
                     request.setString(tag, "9");
-                    assertTrue(fields.refusal(request).orElse("").startsWith(
+                    assertTrue(fields.refusal(Incoming.of(request)).orElse("").startsWith(
                         dictionary.getFieldName(tag) + " (" + tag + ")"), type + " " + tag);
                     refused++;
                 }
@@ -150,8 +150,8 @@ class RequestFieldsTest extends BrokerAtVenue
     {
         otherSide(Side.SELL, 10, "100");
         logOn(FixVersion.FIX44).send("35=D|11=a|40=1|97=Y|60=" + inSeconds(-3 * 3_600)).expect("150=8|103=8");
-        final Request resent = new Request(1, Broker.message("35=D|40=1|52=20260130-15:00:00|122=20260130-12:00:00"),
-            false);
+        final Request resent = new Request(
+            1, Incoming.of(Broker.message("35=D|40=1|52=20260130-15:00:00|122=20260130-12:00:00")), false);
         assertEquals(Optional.of(Instant.parse("2026-01-30T12:00:10Z")), resent.deadline(Duration.ofSeconds(10)));
     }
 }
