@@ -399,7 +399,8 @@ final class SessionStore implements MessageStore, AutoCloseable
     @Override
     public boolean set(final int seqNum, final String message)
     {
-        keep(seqNum, MessageUtils.getStringField(message, MsgType.FIELD), ByteBuffer.wrap(message.getBytes(ISO_8859_1)));
+        final String type = MessageUtils.getStringField(message, MsgType.FIELD);
+        keep(seqNum, type, ByteBuffer.wrap(message.getBytes(ISO_8859_1)));
         return true;
     }
 
