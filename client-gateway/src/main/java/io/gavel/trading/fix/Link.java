@@ -9,26 +9,20 @@ import org.agrona.CloseHelper;
 import quickfix.Application;
 import quickfix.ApplicationAdapter;
 import quickfix.ConfigError;
-import quickfix.DefaultDataDictionaryProvider;
-import quickfix.DefaultSessionFactory;
 import quickfix.FieldException;
 import quickfix.FieldNotFound;
 import quickfix.IncorrectDataFormat;
 import quickfix.IncorrectTagValue;
 import quickfix.InvalidMessage;
 import quickfix.Message;
-import quickfix.MessageSessionUtils;
 import quickfix.MessageUtils;
 import quickfix.RejectLogon;
 import quickfix.Session;
 import quickfix.SessionID;
-import quickfix.SessionSettings;
 import quickfix.SystemTime;
 import quickfix.UnsupportedMessageType;
-import quickfix.field.ApplVerID;
 import quickfix.field.BeginSeqNo;
 import quickfix.field.BeginString;
-import quickfix.field.DefaultApplVerID;
 import quickfix.field.EndSeqNo;
 import quickfix.field.HeartBtInt;
 import quickfix.field.MaxMessageSize;
@@ -41,7 +35,6 @@ import quickfix.field.ResetSeqNumFlag;
 import quickfix.field.SenderCompID;
 import quickfix.field.SendingTime;
 import quickfix.field.TargetCompID;
-import quickfix.field.TestMessageIndicator;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -77,12 +70,8 @@ final class Link extends ApplicationAdapter
     private static final long ANSWER_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int PUBLISHED_MAX = 10_000;
     private static final int PUBLISHED_ENTRIES_MAX = 100_000;
-    private static final int MAX_MESSAGE_SIZE_MIN = 1_024;
     // The engine counts up to each NewSeqNo.
     private static final int NEW_SEQ_NO_MAX = 100_000_000;
-    // Stands for each ApplVerID that is not served, until the message is refused.
-    private static final String OTHER_VERSION = ApplVerID.FIX27;
-    private static final PlainMessages MESSAGES = new PlainMessages();
 
     private final FixAcceptor.Settings settings;
     private final FixCounts counts;
@@ -111,7 +100,7 @@ final class Link extends ApplicationAdapter
     private Instant logonArrival;
     private boolean hasAsked;
     private boolean wasLoggedOn;
-    private boolean isTest;
+    private LogonTerms terms = LogonTerms.USUAL;
     private Route logonRoute = Route.NONE;
     // The first message that the broker's Logon says he lacks, until it is resent; else 0.
     private int missedSeqNum;
@@ -271,27 +260,9 @@ final class Link extends ApplicationAdapter
             store.set(Mark.SESSION_ID_HASH, id.toString().hashCode());
         }
 
-        final SessionSettings engine = new SessionSettings();
-        engine.setString(id, "ConnectionType", "acceptor");
-        engine.setBool(id, Session.SETTING_NON_STOP_SESSION, true);
-        engine.setString(id, Session.SETTING_DEFAULT_APPL_VER_ID, ApplVerID.FIX50SP2);
-        // The factory takes dictionaries only as files. It gets the smallest, and ours replace it below.
-        engine.setString(id, Session.SETTING_DATA_DICTIONARY, "FIXT11.xml");
-        // A broker's dictionary of FIX 4.2 lacks the tag, so there a ResendRequest asks for what the gateway lacks.
-        engine.setBool(id, Session.SETTING_ENABLE_NEXT_EXPECTED_MSG_SEQ_NUM,
-            logon.isSetField(NextExpectedMsgSeqNum.FIELD) && version != FixVersion.FIX42);
-        settings.engine.forEach((name, value) -> engine.setString(id, name, value));
-        session = new DefaultSessionFactory(this, any -> store, any -> log, MESSAGES).create(id, engine);
-        if (session.getDataDictionaryProvider() instanceof DefaultDataDictionaryProvider dictionaries)
-        {
-            dictionaries.addTransportDictionary(version.beginString(), version.transportDictionary());
-            dictionaries.addApplicationDictionary(new ApplVerID(OTHER_VERSION), version.dictionary());
-            dictionaries.addApplicationDictionary(id.isFIXT() ? new ApplVerID(ApplVerID.FIX50SP2) :
-                MessageUtils.toApplVerID(version.beginString()), version.dictionary());
-        }
+        session = Engines.open(this, id, logon, settings.engine);
         heartbeatSeconds = logon.isSetField(HeartBtInt.FIELD) ? logon.getInt(HeartBtInt.FIELD) : 0;
         session.setHeartBeatInterval(heartbeatSeconds);
-        session.setResponder(transport);
         writer = new MessageWriter(id);
         plainOrders = new PlainOrders(id, version);
         logonRoute = Route.backTo(Incoming.of(logon));
@@ -479,7 +450,7 @@ final class Link extends ApplicationAdapter
         log.onIncoming(text);
         try
         {
-            final Message message = parse(text);
+            final Message message = Engines.parse(session, version, text);
             session.next(message);
             if (missedSeqNum != 0 && session.isLoggedOn())
             {
@@ -506,25 +477,6 @@ final class Link extends ApplicationAdapter
         }
     }
 
-    /** The engine would look for the dictionary of any version that a message names, and fail where it has none. */
-    private Message parse(final String text) throws InvalidMessage
-    {
-        if (!namesOtherVersion(text, ApplVerID.FIELD) && !namesOtherVersion(text, DefaultApplVerID.FIELD))
-        {
-            return MessageSessionUtils.parse(session, text);
-        }
-        final Message message = version.parse(text);
-        message.getHeader().getOptionalString(ApplVerID.FIELD).filter(id -> !ApplVerID.FIX50SP2.equals(id))
-            .ifPresent(id -> message.getHeader().setString(ApplVerID.FIELD, OTHER_VERSION));
-        return message;
-    }
-
-    private static boolean namesOtherVersion(final String text, final int tag)
-    {
-        final String id = MessageUtils.getStringField(text, tag);
-        return id != null && !ApplVerID.FIX50SP2.equals(id);
-    }
-
     @Override
     public void fromAdmin(final Message message, final SessionID id)
         throws FieldNotFound, IncorrectDataFormat, IncorrectTagValue, RejectLogon
@@ -532,7 +484,9 @@ final class Link extends ApplicationAdapter
         final String type = message.getHeader().getString(MsgType.FIELD);
         if (MsgType.LOGON.equals(type))
         {
-            agreeTo(message);
+            terms = LogonTerms.agreeTo(message, definition, settings.isForTests);
+            transport.limit(terms.messageBytesMax(), bytes ->
+                logOut("a message for you has " + bytes + " bytes: log on with a higher MaxMessageSize (383)"));
             findMissed(message);
         }
         if (MsgType.SEQUENCE_RESET.equals(type) && message.getInt(NewSeqNo.FIELD) > NEW_SEQ_NO_MAX)
@@ -552,27 +506,6 @@ final class Link extends ApplicationAdapter
             final int first = message.getInt(BeginSeqNo.FIELD);
             message.setInt(BeginSeqNo.FIELD, resends.resendPages(first, last, Resends.PAGE));
         }
-    }
-
-    private void agreeTo(final Message message) throws FieldNotFound, RejectLogon
-    {
-        if (definition.heartbeatSeconds != 0 && definition.heartbeatSeconds != message.getInt(HeartBtInt.FIELD))
-        {
-            throw new RejectLogon("expected HeartBtInt=" + definition.heartbeatSeconds);
-        }
-        isTest = message.isSetField(TestMessageIndicator.FIELD) && message.getBoolean(TestMessageIndicator.FIELD);
-        if (isTest && !settings.isForTests)
-        {
-            throw new RejectLogon("TestMessageIndicator (464): expected N, as this venue's orders are real. " +
-                "The operator of a test venue allows Y with --fix-test-venue");
-        }
-        final int bytesMax = message.isSetField(MaxMessageSize.FIELD) ? message.getInt(MaxMessageSize.FIELD) : 0;
-        if (bytesMax != 0 && bytesMax < MAX_MESSAGE_SIZE_MIN)
-        {
-            throw new RejectLogon("MaxMessageSize (383): expected at least " + MAX_MESSAGE_SIZE_MIN);
-        }
-        transport.limit(bytesMax == 0 ? Integer.MAX_VALUE : bytesMax,
-            bytes -> logOut("a message for you has " + bytes + " bytes: log on with a higher MaxMessageSize (383)"));
     }
 
     private void findMissed(final Message message) throws FieldNotFound, RejectLogon
@@ -595,14 +528,9 @@ final class Link extends ApplicationAdapter
     public void toAdmin(final Message message, final SessionID id)
     {
         logonRoute.address(message);
-        final boolean isLogon = message.isSetField(HeartBtInt.FIELD);
-        if (isLogon && isTest)
+        if (message.isSetField(HeartBtInt.FIELD))
         {
-            message.setBoolean(TestMessageIndicator.FIELD, true);
-        }
-        if (isLogon && transport.sentBytesMax() != Integer.MAX_VALUE)
-        {
-            message.setInt(MaxMessageSize.FIELD, Transport.MESSAGE_BYTES_MAX);
+            terms.confirm(message);
         }
     }
 
