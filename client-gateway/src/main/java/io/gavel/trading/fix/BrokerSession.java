@@ -53,7 +53,7 @@ final class BrokerSession extends ApplicationAdapter implements Desk
     private final Link link;
     private final Logons.Proof proof;
     private final TradingService service;
-    private final Semaphore commands;
+    private final Shared shared;
     private final Reports reports;
     private final TradingStatus status;
     private final MarketData marketData;
@@ -70,8 +70,9 @@ final class BrokerSession extends ApplicationAdapter implements Desk
     private long renewNs = System.nanoTime();
     private long watchNs = System.nanoTime();
 
-    /** What all sessions of an acceptor share. */
-    record Shared(TradingService service, Definitions definitions, Logons logons, Semaphore commands, Upstream upstream)
+    /** What all sessions of an acceptor share. The semaphores are their room for commands and for known orders. */
+    record Shared(TradingService service, Definitions definitions, Logons logons, Semaphore commands,
+        Semaphore openOrders, Upstream upstream)
     {
     }
 
@@ -84,7 +85,7 @@ final class BrokerSession extends ApplicationAdapter implements Desk
         isResetAsked = Link.asksForReset(logon);
         service = shared.service;
         definitions = shared.definitions;
-        commands = shared.commands;
+        this.shared = shared;
         reports = new Reports(link.version(), service.listings().clock());
         status = new TradingStatus(link, service.listings());
         marketData = new MarketData(service.listings(), shared.upstream, link::publish);
@@ -113,7 +114,7 @@ final class BrokerSession extends ApplicationAdapter implements Desk
         journal.open(logonSeqNum);
         store.set(Mark.SIGNED_MS, Math.max(signedMs, proof.signedMs()));
         watch = new SessionWatch(definitions, service.subscriptions(), definition, journal);
-        orders = new OrderFlow(link, service, journal, reports, commands);
+        orders = new OrderFlow(link, shared, journal, reports);
         return this;
     }
 

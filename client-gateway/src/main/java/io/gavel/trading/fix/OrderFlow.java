@@ -36,7 +36,6 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -91,19 +90,18 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
     {
     }
 
-    OrderFlow(final Link link, final TradingService service, final SessionJournal journal, final Reports reports,
-        final Semaphore sharedCommands)
+    OrderFlow(final Link link, final BrokerSession.Shared shared, final SessionJournal journal, final Reports reports)
     {
         this.link = link;
-        this.service = service;
+        service = shared.service();
         this.journal = journal;
         this.reports = reports;
         store = link.store();
         subscriptions = service.subscriptions();
-        known = new KnownOrders(journal.key());
+        known = new KnownOrders(journal.key(), shared.openOrders());
         own = new OwnOrders(store, journal.key());
         entry = new OrderEntry(service, link.definition(), journal, reports, known, this::hears);
-        submissions = new Submissions(sharedCommands, entry::mayWait);
+        submissions = new Submissions(shared.commands(), entry::mayWait);
     }
 
     /** Takes the time that the broker's clock shows now. */
@@ -521,6 +519,6 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
     @Override
     public void close()
     {
-        CloseHelper.close(subscription);
+        CloseHelper.closeAll(subscription, known);
     }
 }
