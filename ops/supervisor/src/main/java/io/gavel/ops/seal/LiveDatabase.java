@@ -1,6 +1,5 @@
 package io.gavel.ops.seal;
 
-import io.gavel.database.CheckpointHold;
 import io.gavel.database.Sql;
 import io.gavel.database.SqliteDatabase;
 
@@ -22,12 +21,10 @@ import java.util.List;
  * <p>SQLite writes a page into the file only after its log has it. So the file, and then the log, are a whole database
  * unless the log has begun anew meanwhile, which changes the log's header. Such a copy is made again.
  *
- * <p>Checkpoints are held off throughout, by a reader or by a {@link CheckpointHold}. The log can still begin anew
- * once, if a checkpoint has just ended. So all attempts share one hold, and the second succeeds.
- *
- * @param allowsReaders false for one that its owner keeps locked.
+ * <p>A reader holds checkpoints off throughout. The log can still begin anew once, if a checkpoint has just ended. So
+ * all attempts share one reader, and the second succeeds.
  */
-public record LiveDatabase(Path file, boolean allowsReaders)
+public record LiveDatabase(Path file)
 {
     private static final int LOG_HEADER_BYTES = 32;
     private static final int ATTEMPTS = 5;
@@ -41,18 +38,12 @@ public record LiveDatabase(Path file, boolean allowsReaders)
     /** As {@link SealedFile#write}, for the directory that it lies below. */
     public void seal(final Path sealed, final PublicKey owner, final Path dir) throws IOException
     {
-        final CheckpointHold hold = new CheckpointHold(file);
-        try (Connection reader = allowsReaders && Files.exists(log()) ?
-            new SqliteDatabase(file).connectToInspect() : null)
+        try (Connection reader = Files.exists(log()) ? new SqliteDatabase(file).connectToInspect() : null)
         {
             if (reader != null)
             {
                 Sql.execute(reader, "PRAGMA busy_timeout = 10000", "BEGIN");
                 Sql.numbers(reader, "SELECT COUNT(*) FROM sqlite_schema");
-            }
-            else if (!allowsReaders)
-            {
-                hold.begin();
             }
             for (int attempt = 0; attempt < ATTEMPTS; attempt++)
             {
@@ -65,10 +56,6 @@ public record LiveDatabase(Path file, boolean allowsReaders)
         catch (final SQLException e)
         {
             throw new IOException(file + " can't be read: " + e.getMessage(), e);
-        }
-        finally
-        {
-            hold.end();
         }
         throw new IOException(file + " has changed too fast during " + ATTEMPTS + " copies");
     }

@@ -195,7 +195,7 @@ public final class FolderBackup
         for (final Path file : store.files())
         {
             final Path target = place.resolve(dir.relativize(file) + SUFFIX);
-            final LiveDatabase database = new LiveDatabase(file, store.kind() != FolderStore.Kind.FIX);
+            final LiveDatabase database = new LiveDatabase(file);
             final Sealing sealing = file.toString().endsWith(".db") ?
                 draft -> database.seal(draft, key, dir) : draft -> SealedFile.write(draft, key, dir, List.of(file));
             targets.add(target);

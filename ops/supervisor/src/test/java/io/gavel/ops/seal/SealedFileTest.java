@@ -1,6 +1,5 @@
 package io.gavel.ops.seal;
 
-import io.gavel.database.CheckpointHold;
 import io.gavel.database.Sql;
 import io.gavel.database.SqliteDatabase;
 import io.gavel.ops.cli.CommandFailure;
@@ -11,8 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +18,6 @@ import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.sql.Connection;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -128,9 +124,8 @@ class SealedFileTest
         assertEquals(0, Files.size(dir.resolve("out/growing")));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = { true, false })
-    void shouldSealADatabaseWhoseEveryCommitEndsInACheckpoint(final boolean allowsReaders) throws Exception
+    @Test
+    void shouldSealADatabaseWhoseEveryCommitEndsInACheckpoint() throws Exception
     {
         final Path file = dir.resolve("busy.db");
         final AtomicBoolean isSealed = new AtomicBoolean();
@@ -141,14 +136,12 @@ class SealedFileTest
                 "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 5000) " +
                 "INSERT INTO rows SELECT 0, zeroblob(3000) FROM n");
             writer.commit();
-            final CheckpointHold hold = new CheckpointHold(file);
             final FutureTask<Void> transfers = new FutureTask<>(() ->
             {
                 while (!isSealed.get())
                 {
                     Sql.update(writer, "UPDATE rows SET amount = amount + 1 WHERE rowid = ?", 1 + random.nextInt(5000));
                     Sql.update(writer, "UPDATE rows SET amount = amount - 1 WHERE rowid = ?", 1 + random.nextInt(5000));
-                    hold.obey(writer, Clock.systemUTC());
                     writer.commit();
                     commits.release();
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
@@ -159,7 +152,7 @@ class SealedFileTest
             commits.acquire(2);
             try
             {
-                new LiveDatabase(file, allowsReaders).seal(dir.resolve("sealed"), publicKey, dir);
+                new LiveDatabase(file).seal(dir.resolve("sealed"), publicKey, dir);
             }
             finally
             {
@@ -168,7 +161,6 @@ class SealedFileTest
             }
         }
 
-        assertFalse(Files.exists(dir.resolve("busy.db-hold")));
         SealedFile.open(dir.resolve("sealed"), privateKey, dir.resolve("copy"));
         try (Connection copy = new SqliteDatabase(dir.resolve("copy/busy.db")).connect())
         {
@@ -208,7 +200,7 @@ class SealedFileTest
             for (int i = 0; i < copies; i++)
             {
                 commits.release(commitsPerCopy);
-                new LiveDatabase(file, true).seal(dir.resolve("sealed" + i), publicKey, dir);
+                new LiveDatabase(file).seal(dir.resolve("sealed" + i), publicKey, dir);
             }
             transfers.get();
         }
