@@ -25,7 +25,6 @@ import quickfix.field.BeginSeqNo;
 import quickfix.field.BeginString;
 import quickfix.field.EndSeqNo;
 import quickfix.field.HeartBtInt;
-import quickfix.field.MaxMessageSize;
 import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.NewSeqNo;
