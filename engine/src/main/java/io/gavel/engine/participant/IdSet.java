@@ -22,6 +22,8 @@ public final class IdSet
     // The bitmap that was found last, which the next keys are likely to share. Forgotten when any bitmap comes or goes.
     private long recentGroupNumber = NONE;
     private long recentBitmap;
+    // The group that was last looked for in vain. Each key is looked for before it is added, and one search will do.
+    private long absentGroupNumber = NONE;
 
     IdSet(final IdBlocks blocks, final long salt)
     {
@@ -64,6 +66,7 @@ public final class IdSet
         {
             return blocks.get(single) == (group | key & LOW_MASK);
         }
+        absentGroupNumber = key >>> LOW_BITS;
         final long groups = bitmaps.isEmpty() ? NONE : bitmaps.find(groups(key, salt));
         return NONE != groups && hasBit(groups, key >>> LOW_BITS);
     }
@@ -72,6 +75,13 @@ public final class IdSet
     void add(final long key)
     {
         count++;
+        final boolean isAbsent = key >>> LOW_BITS == absentGroupNumber;
+        absentGroupNumber = NONE;
+        if (isAbsent)
+        {
+            singles.add(cell(key, salt), 0);
+            return;
+        }
         final boolean isRecent = key >>> LOW_BITS == recentGroupNumber;
         final long group = isRecent ? 0 : group(key, salt);
         final long bitmap = isRecent ? recentBitmap : bitmaps.find(group);
@@ -105,6 +115,7 @@ public final class IdSet
     void addCell(final long cell)
     {
         count++;
+        absentGroupNumber = NONE;
         final long bitmap = bitmaps.find(cell);
         if (NONE == bitmap)
         {
