@@ -70,7 +70,7 @@ public final class FixMembers implements AutoCloseable
     private FixMember add(final Terms terms, final int participantId, final List<LocalClientGateway> addresses,
         final int countdownSeconds) throws InterruptedException
     {
-        final SessionDefinition session = new SessionDefinition().password(FixMember.PASSWORD);
+        final SessionDefinition session = new SessionDefinition().withVenueTags().password(FixMember.PASSWORD);
         session.compId = terms.name();
         session.participantId = participantId;
         session.isDropCopy = terms.isDropCopy();

@@ -25,7 +25,10 @@ import quickfix.field.DefaultApplVerID;
 import quickfix.field.HeartBtInt;
 import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
+import quickfix.field.SecurityID;
 import quickfix.field.SendingTime;
+import quickfix.field.SessionRejectReason;
+import quickfix.field.Symbol;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -47,6 +50,8 @@ final class BrokerSession extends ApplicationAdapter implements Desk
     private static final int RENEWALS_PER_TIMEOUT = 4;
     private static final int HEARTBEAT_SECONDS_MAX = 3_600;
     private static final Set<String> TRADES = Set.of(MsgType.NEW_ORDER_SINGLE, MsgType.ORDER_CANCEL_REPLACE_REQUEST);
+    private static final Set<String> ABOUT_ONE_ORDER = Set.of(MsgType.NEW_ORDER_SINGLE, MsgType.ORDER_CANCEL_REQUEST,
+        MsgType.ORDER_CANCEL_REPLACE_REQUEST, MsgType.ORDER_STATUS_REQUEST);
     // A Reject of these would keep the session from ending or recovering.
     private static final Set<String> NEVER_REJECTED = Set.of(MsgType.LOGOUT, MsgType.REJECT, MsgType.SEQUENCE_RESET);
 
@@ -72,7 +77,7 @@ final class BrokerSession extends ApplicationAdapter implements Desk
 
     /** What all sessions of an acceptor share. The semaphores are their room for commands and for known orders. */
     record Shared(TradingService service, Definitions definitions, Logons logons, Semaphore commands,
-        Semaphore openOrders, Upstream upstream)
+        Semaphore openOrders, SecurityIds securityIds, Upstream upstream)
     {
     }
 
@@ -87,7 +92,7 @@ final class BrokerSession extends ApplicationAdapter implements Desk
         definitions = shared.definitions;
         this.shared = shared;
         reports = new Reports(link.version(), service.listings().clock());
-        status = new TradingStatus(link, service.listings());
+        status = new TradingStatus(link, service.listings(), reports);
         marketData = new MarketData(service.listings(), shared.upstream, link::publish);
         owner = new OwnerWatch(service.lookups(), service.subscriptions(), link.definition().participantId);
     }
@@ -186,7 +191,8 @@ final class BrokerSession extends ApplicationAdapter implements Desk
             }
             try
             {
-                reports.mifid("Y".equals(message.getOptionalString(UserTags.MIFID_REPORTS).orElse("N")));
+                final boolean isMifid = "Y".equals(incoming.body().text(UserTags.MIFID_REPORTS));
+                reports.tags(link.definition().sendsVenueTags, isMifid);
                 // His clock has gone on while the Logon was checked, which may have taken seconds.
                 orders.onClock(message.getHeader().getUtcTimeStamp(SendingTime.FIELD).toInstant(ZoneOffset.UTC)
                     .plus(link.sinceLogonArrived()));
@@ -207,6 +213,10 @@ final class BrokerSession extends ApplicationAdapter implements Desk
     public void fromApp(final Message message, final SessionID id) throws FieldNotFound, UnsupportedMessageType
     {
         final Incoming request = Incoming.of(message);
+        if (lacksInstrument(request))
+        {
+            throw new FieldException(SessionRejectReason.REQUIRED_TAG_MISSING, Symbol.FIELD);
+        }
         switch (request.type())
         {
             case MsgType.NEW_ORDER_SINGLE, MsgType.ORDER_CANCEL_REQUEST, MsgType.ORDER_CANCEL_REPLACE_REQUEST,
@@ -228,9 +238,20 @@ final class BrokerSession extends ApplicationAdapter implements Desk
         }
     }
 
+    /** Before 5.0 the standard requires a Symbol. The gateway's dictionary lets a SecurityID stand for it. */
+    private boolean lacksInstrument(final Incoming request)
+    {
+        final boolean isNamed = request.body().has(Symbol.FIELD) || request.body().has(SecurityID.FIELD);
+        return !isNamed && link.version() != FixVersion.FIX50SP2 && ABOUT_ONE_ORDER.contains(request.type());
+    }
+
     @Override
     public boolean takeOrder(final Incoming order)
     {
+        if (lacksInstrument(order))
+        {
+            return false;
+        }
         if (link.definition().isDropCopy)
         {
             link.send(reports.businessReject(
@@ -272,7 +293,7 @@ final class BrokerSession extends ApplicationAdapter implements Desk
     {
         try
         {
-            return new RequestFields(service.listings(), link.definition()).refusal(question);
+            return new RequestFields(service.listings(), shared.securityIds, link.definition()).refusal(question);
         }
         catch (final CompletionException | GavelException e)
         {

@@ -55,6 +55,19 @@ final class Fields
         tagBits |= 1L << tag;
     }
 
+    void put(final int tag, final String value)
+    {
+        for (int i = 0; i < size; i++)
+        {
+            if (tags[i] == tag)
+            {
+                values[i] = value;
+                return;
+            }
+        }
+        add(tag, value);
+    }
+
     int size()
     {
         return size;

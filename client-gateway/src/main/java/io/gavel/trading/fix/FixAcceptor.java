@@ -121,7 +121,7 @@ public final class FixAcceptor implements AutoCloseable
         final Definitions definitions = new Definitions(service.link(), new SessionRegistry(settings.directory));
         final BrokerSession.Shared parts = new BrokerSession.Shared(service, definitions,
             new Logons(service.keys()::find, settings.clock), new Semaphore(COMMANDS_MAX), KnownOrders.roomOfHeap(),
-            new Upstream("fix-market-data", marketData));
+            new SecurityIds(service.listings()), new Upstream("fix-market-data", marketData));
         final FixAcceptor acceptor = new FixAcceptor(
             settings, parts.upstream(), definitions, (link, logon) -> new BrokerSession(parts, link, logon));
         VitalThreads.repeat(acceptor.upkeep, new Adoption(settings, definitions), 1, 1, TimeUnit.SECONDS);

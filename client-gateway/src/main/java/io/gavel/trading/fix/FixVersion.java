@@ -121,7 +121,9 @@ public enum FixVersion
         }
         try (InputStream in = DataDictionary.class.getResourceAsStream("/" + name + ".xml"))
         {
-            String xml = withMifidFields(new String(in.readAllBytes(), ISO_8859_1));
+            String xml = withMifidFields(new String(in.readAllBytes(), ISO_8859_1))
+                // A SecurityID may stand for it.
+                .replace("name=\"Symbol\" required=\"Y\"", "name='Symbol' required='N'");
             for (final UserTags.Tag tag : tags)
             {
                 final String field = "<field name='" + tag.name() + "' ";

@@ -60,12 +60,15 @@ final class OrderEntry
     private final SessionJournal journal;
     private final KnownOrders known;
     private final Reports reports;
+    private final SecurityIds securityIds;
     private final RequestFields fields;
 
     /** {@code hears} completes with whether the known orders have all events up to one. */
-    OrderEntry(final TradingService service, final SessionDefinition session, final SessionJournal journal,
+    OrderEntry(final BrokerSession.Shared shared, final SessionDefinition session, final SessionJournal journal,
         final Reports reports, final KnownOrders known, final LongFunction<CompletableFuture<Boolean>> hears)
     {
+        final TradingService service = shared.service();
+        securityIds = shared.securityIds();
         this.journal = journal;
         this.reports = reports;
         this.known = known;
@@ -74,7 +77,7 @@ final class OrderEntry
         lookups = service.lookups();
         listings = service.listings();
         participantId = session.participantId;
-        fields = new RequestFields(listings, session);
+        fields = new RequestFields(listings, securityIds, session);
         answers = new Answers(service, participantId, journal, reports, known, hears);
     }
 
@@ -88,6 +91,12 @@ final class OrderEntry
     {
         try
         {
+            securityIds.addSymbol(request.body());
+            if (SecurityIds.standsAlone(request.body()))
+            {
+                return answers.refuse(request,
+                    new Refusal(RejectReason.UNKNOWN_INSTRUMENT, securityIds.fault(request.body()), 0), afterSeq);
+            }
             final Optional<String> unsupported = fields.refusal(request.message());
             if (unsupported.isPresent())
             {

@@ -100,7 +100,7 @@ final class OrderFlow implements AccountListener, Updates.PartiesListener, AutoC
         subscriptions = service.subscriptions();
         known = new KnownOrders(journal.key(), shared.openOrders());
         own = new OwnOrders(store, journal.key());
-        entry = new OrderEntry(service, link.definition(), journal, reports, known, this::hears);
+        entry = new OrderEntry(shared, link.definition(), journal, reports, known, this::hears);
         submissions = new Submissions(shared.commands(), entry::mayWait);
     }
 

@@ -249,18 +249,14 @@ final class PartyFields
         for (final Role role : ROLES)
         {
             final Party party = role.getter.apply(parties);
-            if (party != null)
+            final boolean isInDictionary = isMifid || version != FixVersion.FIX42 && role != DECISION_MAKER;
+            if (party != null && isInDictionary)
             {
-                report.set(role.userTag, party.toString());
-                if (isMifid || version != FixVersion.FIX42 && role != DECISION_MAKER)
-                {
-                    report.addEntry(NoPartyIDs.FIELD, entry(role, party, version, isMifid));
-                }
+                report.addEntry(NoPartyIDs.FIELD, entry(role, party, version, isMifid));
             }
         }
         if (parties.has(Term.ALGORITHMIC))
         {
-            report.set(UserTags.ALGORITHMIC, parties.isAlgorithmic());
             if (version == FixVersion.FIX50SP2)
             {
                 report.set(OrderRestrictions.FIELD, parties.isAlgorithmic() ? "E" : "D");
@@ -272,6 +268,22 @@ final class PartyFields
                 attribute.set(ATTRIBUTE_VALUE, parties.isAlgorithmic());
                 report.addEntry(ATTRIBUTES, attribute);
             }
+        }
+    }
+
+    static void writeVenueTags(final OrderParties parties, final Outgoing report)
+    {
+        for (final Role role : ROLES)
+        {
+            final Party party = role.getter.apply(parties);
+            if (party != null)
+            {
+                report.set(role.userTag, party.toString());
+            }
+        }
+        if (parties.has(Term.ALGORITHMIC))
+        {
+            report.set(UserTags.ALGORITHMIC, parties.isAlgorithmic());
         }
     }
 

@@ -15,6 +15,7 @@ import io.gavel.trading.records.Attributed;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.Terms;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.OrderParties;
 import quickfix.field.Account;
 import quickfix.field.AvgPx;
 import quickfix.field.BusinessRejectReason;
@@ -53,6 +54,7 @@ import quickfix.field.OrigSendingTime;
 import quickfix.field.Price;
 import quickfix.field.RefMsgType;
 import quickfix.field.RefSeqNum;
+import quickfix.field.SecondaryExecID;
 import quickfix.field.SenderCompID;
 import quickfix.field.SendingTime;
 import quickfix.field.StopPx;
@@ -60,6 +62,7 @@ import quickfix.field.Symbol;
 import quickfix.field.Text;
 import quickfix.field.TotNumReports;
 import quickfix.field.TransactTime;
+import quickfix.field.TrdMatchID;
 
 import java.math.BigDecimal;
 import java.time.Clock;
@@ -76,6 +79,7 @@ final class Reports
 {
     private static final String NO_SYMBOL = "[N/A]";
     private static final String NO_SIDE = String.valueOf(quickfix.field.Side.UNDISCLOSED);
+    private static final String REJECTION_PREFIX = "R-";
     private static final String STATUS_EXEC_ID = "0";
 
     private final FixVersion version;
@@ -83,6 +87,7 @@ final class Reports
     // In which the session has logged on, and so of the answers to its requests.
     private volatile int epoch;
     private volatile boolean isMifid;
+    private volatile boolean sendsVenueTags;
 
     /** Why a request was not done. {@code eventSeq} is 0 where the gateway refused it. */
     record Refusal(RejectReason reason, String text, long eventSeq)
@@ -112,10 +117,16 @@ final class Reports
         epoch = ofSession;
     }
 
-    /** Whether the Logon has asked for parties in the fields that FIX added for MiFID II. */
-    void mifid(final boolean isAsked)
+    /** A Logon that asks for parties in the fields that FIX added for MiFID II gets the venue's tags too. */
+    void tags(final boolean hasVenueTags, final boolean isMifidAsked)
     {
-        isMifid = isAsked;
+        isMifid = isMifidAsked;
+        sendsVenueTags = hasVenueTags || isMifidAsked;
+    }
+
+    boolean sendsVenueTags()
+    {
+        return sendsVenueTags;
     }
 
     /** The report of an event, which answers a request unless that is null. */
@@ -125,9 +136,11 @@ final class Reports
         // A change that came by another way, and kept the ClOrdID, answers no replace request.
         final boolean isUnsolicited = event.execType() == ExecType.REPLACED &&
             (event.origClOrdId().isEmpty() || event.origClOrdId().equals(event.clOrdId()));
+        // As in the reply that the order's own session has got.
+        final String execId = event.isRejected() ? REJECTION_PREFIX + event.execId() : Long.toString(event.execId());
         final boolean answersCancel = request != null && request.is(MsgType.ORDER_CANCEL_REQUEST);
         final Outgoing report = order(attributed, isUnsolicited ? ExecType.RESTATED : event.execType(),
-            Long.toString(event.execId()), answersCancel ? request : null);
+            execId, answersCancel ? request : null);
         report.set(TransactTime.FIELD, Instant.ofEpochSecond(0, event.timeNs()));
         if (answersCancel)
         {
@@ -138,13 +151,13 @@ final class Reports
             report.set(OrigClOrdID.FIELD, event.origClOrdId());
         }
         final boolean hasParties = !attributed.parties().isEmpty();
-        if ((hasParties || isMifid) && request != null && !answersCancel)
+        if (sendsVenueTags && (hasParties || isMifid) && request != null && !answersCancel)
         {
             new PartyFields(request.body(), hasParties).tellNotRecorded(report, isMifid);
         }
         if (event.matchId() != 0)
         {
-            report.set(UserTags.MATCH_ID, event.matchId());
+            setMatchId(report, event.matchId());
             report.set(LastPx.FIELD, event.lastPx());
             report.set(LastQty.FIELD, event.lastQty());
             report.set(Commission.FIELD, event.fee());
@@ -165,6 +178,18 @@ final class Reports
             report.set(Text.FIELD, "triggered");
         }
         return report;
+    }
+
+    private void setMatchId(final Outgoing report, final long matchId)
+    {
+        if (sendsVenueTags)
+        {
+            report.set(UserTags.MATCH_ID, matchId);
+        }
+        else if (version != FixVersion.FIX42)
+        {
+            report.set(version == FixVersion.FIX44 ? SecondaryExecID.FIELD : TrdMatchID.FIELD, matchId);
+        }
     }
 
     Outgoing status(final Request request, final Attributed newest)
@@ -291,8 +316,11 @@ final class Reports
         if (request.is(MsgType.NEW_ORDER_SINGLE))
         {
             final PartyFields given = new PartyFields(request.body(), true);
-            PartyFields.write(given.parties(), report, version, isMifid);
-            given.tellNotRecorded(report, isMifid || refusal.reason == RejectReason.PARTIES_REQUIRED);
+            setParties(report, given.parties());
+            if (sendsVenueTags)
+            {
+                given.tellNotRecorded(report, isMifid || refusal.reason == RejectReason.PARTIES_REQUIRED);
+            }
         }
         report.set(TransactTime.FIELD, clock.instant());
         Mapping.ORD_REJ_REASON.write(report, refusal.reason, version);
@@ -322,7 +350,7 @@ final class Reports
         report.set(Account.FIELD, last.accountId());
         report.set(Symbol.FIELD, last.instrument() == null ? NO_SYMBOL : last.symbol());
         setTerms(report, last, order.terms());
-        PartyFields.write(recorded.parties(), report, version, isMifid);
+        setParties(report, recorded.parties());
         report.set(LeavesQty.FIELD, last.leavesQty());
         report.set(CumQty.FIELD, last.cumQty());
         final BigDecimal averagePrice = order.averagePrice();
@@ -333,7 +361,7 @@ final class Reports
         }
         if (last.cancelReason() != CancelReason.NONE && last.cancelReason() != CancelReason.NULL_VAL)
         {
-            report.set(UserTags.CANCEL_REASON, last.cancelReason().name());
+            report.set(sendsVenueTags ? UserTags.CANCEL_REASON : Text.FIELD, last.cancelReason().name());
         }
         if (last.isRejected())
         {
@@ -341,6 +369,15 @@ final class Reports
             explained(report, Refusal.of(last));
         }
         return report;
+    }
+
+    private void setParties(final Outgoing report, final OrderParties parties)
+    {
+        PartyFields.write(parties, report, version, isMifid);
+        if (sendsVenueTags)
+        {
+            PartyFields.writeVenueTags(parties, report);
+        }
     }
 
     private void setTerms(final Outgoing report, final ExecutionReport last, final Terms terms)
@@ -355,8 +392,8 @@ final class Reports
         }
         report.set(OrderQty.FIELD, last.orderQty());
         setUnlessZero(report, Price.FIELD, last.price());
-        setUnlessZero(report, last.ordType() == OrdType.ONE_CANCELS_OTHER ? UserTags.OCO_STOP_PX : StopPx.FIELD,
-            last.stopPrice());
+        final boolean hasOwnStopTag = sendsVenueTags && last.ordType() == OrdType.ONE_CANCELS_OTHER;
+        setUnlessZero(report, hasOwnStopTag ? UserTags.OCO_STOP_PX : StopPx.FIELD, last.stopPrice());
         setUnlessZero(report, CashOrderQty.FIELD, terms.amount());
         setUnlessZero(report, MaxFloor.FIELD, terms.displayQty());
         setUnlessZero(report, MinQty.FIELD, terms.minQty());
@@ -412,13 +449,13 @@ final class Reports
         final String name = String.join("|", header.text(SenderCompID.FIELD),
             Integer.toString(request.seqNum()), request.text(ClOrdID.FIELD),
             Long.toString(Request.time(header, sentTag).toEpochMilli()));
-        return "R-" + UUID.nameUUIDFromBytes(name.getBytes(ISO_8859_1));
+        return REJECTION_PREFIX + UUID.nameUUIDFromBytes(name.getBytes(ISO_8859_1));
     }
 
     // A rejection may overtake earlier fills. As a number, it would be taken for the LastExecID, and skip them.
     private String rejectionId(final Request request, final long eventSeq)
     {
-        return (eventSeq == 0 ? "" : "R-") + execId(request, eventSeq);
+        return (eventSeq == 0 ? "" : REJECTION_PREFIX) + execId(request, eventSeq);
     }
 
     static Outgoing news(final String headline, final String text)
@@ -431,9 +468,12 @@ final class Reports
         return news;
     }
 
-    private static Outgoing explained(final Outgoing message, final Refusal refusal)
+    private Outgoing explained(final Outgoing message, final Refusal refusal)
     {
-        message.set(UserTags.REJECT_REASON, refusal.reason.name());
+        if (sendsVenueTags)
+        {
+            message.set(UserTags.REJECT_REASON, refusal.reason.name());
+        }
         message.set(Text.FIELD, refusal.text);
         return message;
     }

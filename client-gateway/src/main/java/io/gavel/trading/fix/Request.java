@@ -212,9 +212,14 @@ record Request(long id, Incoming message, Route route, boolean isInDoubt)
     /** Whether a report tells that this was done. */
     boolean isDoneBy(final ExecutionReport report)
     {
-        return is(MsgType.ORDER_CANCEL_REQUEST) ? report.cancelReason() == CancelReason.REQUESTED :
-            report.execType() == (is(MsgType.NEW_ORDER_SINGLE) ? ExecType.NEW : ExecType.REPLACED) &&
-            report.clOrdId().equals(text(ClOrdID.FIELD)) && report.symbol().equals(text(Symbol.FIELD));
+        if (is(MsgType.ORDER_CANCEL_REQUEST))
+        {
+            return report.cancelReason() == CancelReason.REQUESTED;
+        }
+        // A SecurityID gets its Symbol only when the request is submitted.
+        final boolean fitsSymbol = report.symbol().equals(text(Symbol.FIELD)) || SecurityIds.standsAlone(body());
+        final ExecType wanted = is(MsgType.NEW_ORDER_SINGLE) ? ExecType.NEW : ExecType.REPLACED;
+        return report.execType() == wanted && report.clOrdId().equals(text(ClOrdID.FIELD)) && fitsSymbol;
     }
 
     /** The symbol of a mass request, whose type is in this tag; null for all. */

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 import static java.util.Map.entry;
 
@@ -74,15 +73,13 @@ final class RequestFields
     /** Groups that ask for no more than the fields of their entries do. */
     private static final Set<Integer> LISTS = Set.of(NoTradingSessions.FIELD, NoSecurityAltID.FIELD);
 
-    /** By SecurityIDSource, how the ISINs begin that contain a CUSIP, a SEDOL or a WKN. */
-    private static final Map<String, String> ISIN_PREFIXES = Map.of("1", "US|CA", "2", "GB00|IE00", "B", "DE000");
-    private static final Pattern ISIN = Pattern.compile("(?!BBG)[A-Z]{2}[A-Z0-9]{9}\\d");
-
     private final Listings listings;
+    private final SecurityIds ids;
     private final SessionDefinition session;
 
-    RequestFields(final Listings listings, final SessionDefinition session)
+    RequestFields(final Listings listings, final SecurityIds ids, final SessionDefinition session)
     {
+        this.ids = ids;
         this.listings = listings;
         this.session = session;
     }
@@ -170,18 +167,7 @@ final class RequestFields
 
     private boolean isIdOf(final String symbol, final String id, final String source)
     {
-        if (id.equals(symbol))
-        {
-            return true;
-        }
-        final String known = instrument(symbol)
-            .map(each -> LinkLoop.await(listings.outsideIds()).get(each.base().assetId())).orElse("");
-        if (source.isEmpty() || SecurityIDSource.ISINNUMBER.equals(source) || !ISIN.matcher(known).matches())
-        {
-            return id.equals(known);
-        }
-        return ISIN_PREFIXES.containsKey(source) &&
-            known.matches("(" + ISIN_PREFIXES.get(source) + ")" + Pattern.quote(id) + "\\d");
+        return id.equals(symbol) || instrument(symbol).filter(each -> ids.isIdOf(each, id, source)).isPresent();
     }
 
     private Optional<Listing> instrument(final String symbol)

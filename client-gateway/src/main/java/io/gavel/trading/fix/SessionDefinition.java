@@ -46,6 +46,8 @@ public final class SessionDefinition
     public boolean isResetOnDisconnect;
     /** The participant's dead man's timer, which is renewed while the session is logged on; 0 for none. */
     public int cancelOnDisconnectSeconds;
+    /** Whether it gets the {@link UserTags}, which a stock engine rejects. */
+    public boolean sendsVenueTags;
     /** {@link Networks} that may log on; none for all. */
     public List<String> addresses = List.of();
     /** The {@link #fingerprint} of the certificate that the broker must show; null for none. */
@@ -62,8 +64,8 @@ public final class SessionDefinition
     {
         try
         {
-            final SessionDefinition session = JSON.readValue(bytes, SessionDefinition.class);
-            expect(session != null, "the definition of a FIX session is empty");
+            final SessionDefinition session = read(bytes);
+            expect(session.compId != null, "the definition of a FIX session is empty");
             session.check();
             return session;
         }
@@ -72,6 +74,18 @@ public final class SessionDefinition
             // Its message may quote the password's hash.
             throw new IllegalArgumentException("the definition of a FIX session is damaged, or of a newer release", e);
         }
+    }
+
+    /** Without a check. A definition of a release that knew no choice of tags keeps the venue's. */
+    static SessionDefinition read(final byte[] json)
+    {
+        return JSON.readerForUpdating(new SessionDefinition().withVenueTags()).readValue(json);
+    }
+
+    public SessionDefinition withVenueTags()
+    {
+        sendsVenueTags = true;
+        return this;
     }
 
     /**

@@ -9,6 +9,7 @@ import io.gavel.format.UncheckedIo;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.format.VersionFile;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -46,12 +47,18 @@ public final class SessionRegistry
     public void put(final SessionDefinition session)
     {
         session.check();
+        final ObjectNode fields = JSON.valueToTree(session);
+        if (session.sendsVenueTags)
+        {
+            // The releases that wrote these files don't know the field, and always send those tags.
+            fields.remove("sendsVenueTags");
+        }
         UncheckedIo.run(() ->
         {
             Directories.createForData(directory);
             versionFile.mark();
             SyncedFiles.replaceSecret(directory.resolve(session.compId + SUFFIX),
-                JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(session));
+                JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(fields));
         });
     }
 
@@ -61,7 +68,7 @@ public final class SessionRegistry
         {
             inspect();
             return !isName(compId) ? Optional.empty() : Optional.of(
-                JSON.readValue(Files.readAllBytes(directory.resolve(compId + SUFFIX)), SessionDefinition.class));
+                SessionDefinition.read(Files.readAllBytes(directory.resolve(compId + SUFFIX))));
         }
         catch (final NoSuchFileException e)
         {

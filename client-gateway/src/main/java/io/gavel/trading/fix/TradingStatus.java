@@ -25,13 +25,15 @@ final class TradingStatus
 {
     private final Link link;
     private final Listings listings;
+    private final Reports reports;
     private CompletableFuture<Map<Integer, TradingPhase>> asked;
     private Map<Integer, TradingPhase> told = Map.of();
     private String subscriptionId;
     private Route subscriber;
 
-    TradingStatus(final Link link, final Listings listings)
+    TradingStatus(final Link link, final Listings listings, final Reports reports)
     {
+        this.reports = reports;
         this.link = link;
         this.listings = listings;
     }
@@ -59,7 +61,7 @@ final class TradingStatus
         }
         catch (final CompletionException e)
         {
-            link.send(new Reports(link.version(), listings.clock()).businessReject(
+            link.send(reports.businessReject(
                 Incoming.of(request), BusinessRejectReason.APPLICATION_NOT_AVAILABLE, "the venue does not answer"));
         }
     }
@@ -92,8 +94,15 @@ final class TradingStatus
         status.set(TradingSessionID.FIELD, TradingSessionID.DAY);
         status.set(UnsolicitedIndicator.FIELD, isUnsolicited);
         Mapping.PHASE.write(status, phase, link.version());
-        status.set(Text.FIELD, phase.name());
-        status.set(UserTags.GROUP_ID, groupId);
+        if (reports.sendsVenueTags())
+        {
+            status.set(Text.FIELD, phase.name());
+            status.set(UserTags.GROUP_ID, groupId);
+        }
+        else
+        {
+            status.set(Text.FIELD, phase.name() + " in group " + groupId);
+        }
         link.send(status.via(route));
     }
 }

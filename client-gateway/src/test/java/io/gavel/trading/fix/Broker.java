@@ -34,6 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class Broker extends ApplicationAdapter implements AutoCloseable
 {
     final MemoryStore store;
+    boolean knowsOnlyStandardTags;
 
     private final SessionID id;
     private final BlockingQueue<Message> received = new LinkedBlockingQueue<>();
@@ -52,7 +53,8 @@ final class Broker extends ApplicationAdapter implements AutoCloseable
         logonFields = fields;
         final SessionSettings settings = new SessionSettings();
         Map.of("ConnectionType", "initiator", "SocketConnectHost", "127.0.0.1", "SocketConnectPort", "" + port,
-            "HeartBtInt", "30", "NonStopSession", "Y", "DefaultApplVerID", "9", "ValidateUserDefinedFields", "N",
+            "HeartBtInt", "30", "NonStopSession", "Y", "DefaultApplVerID", "9",
+            "ValidateUserDefinedFields", knowsOnlyStandardTags ? "Y" : "N",
             "ReconnectInterval", "1", "LogonTimeout", "60", "AppDataDictionary.FIX.5.0SP2", "FIX50SP2.xml")
             .forEach((name, value) -> settings.setString(id, name, value));
         // A later logon waits for the timer, which gives the gateway a second to let go of the session.

@@ -82,7 +82,7 @@ class BrokerSessionTest
 
     private final Trader trader = venue.trader();
     private final String key = "553=" + trader.keyId() + "|554=" + trader.secret();
-    private final SessionDefinition session = new SessionDefinition();
+    private final SessionDefinition session = new SessionDefinition().withVenueTags();
 
     @BeforeAll
     static void launch() throws IOException

@@ -38,7 +38,7 @@ class FloodAtTheGatewayTest
             Broker broker = new Broker(FixVersion.FIX44, "LOOP"))
         {
             final TradedVenue.Trader trader = venue.trader();
-            final SessionDefinition session = new SessionDefinition();
+            final SessionDefinition session = new SessionDefinition().withVenueTags();
             session.compId = "LOOP";
             session.participantId = trader.participantId();
             new SessionRegistry(directory).put(session);

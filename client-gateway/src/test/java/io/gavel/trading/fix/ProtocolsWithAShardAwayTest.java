@@ -149,7 +149,7 @@ class ProtocolsWithAShardAwayTest extends TwoTradersOnANode
 
     private FixAcceptor launchAcceptor() throws IOException
     {
-        final SessionDefinition session = new SessionDefinition();
+        final SessionDefinition session = new SessionDefinition().withVenueTags();
         session.compId = "AWAY";
         session.participantId = trader.participantId();
         new SessionRegistry(directory).put(session);

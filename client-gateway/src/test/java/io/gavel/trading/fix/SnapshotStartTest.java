@@ -90,7 +90,7 @@ class SnapshotStartTest
     /** Its gateway died before it had reported two orders: one is filled since, and the other is open. */
     private static void leaveAFixSessionInDoubt() throws Exception
     {
-        session = new SessionDefinition();
+        session = new SessionDefinition().withVenueTags();
         session.compId = "BROKER";
         session.participantId = trader.participantId();
         new SessionRegistry(directory).put(session);

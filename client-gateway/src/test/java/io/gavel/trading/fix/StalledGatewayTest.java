@@ -109,7 +109,7 @@ class StalledGatewayTest extends TwoTradersOnANode
 
     private FixAcceptor launchAcceptor(final ClientGateway gateway) throws IOException
     {
-        final SessionDefinition session = new SessionDefinition();
+        final SessionDefinition session = new SessionDefinition().withVenueTags();
         session.compId = "STALLED";
         session.participantId = trader.participantId();
         new SessionRegistry(directory).put(session);

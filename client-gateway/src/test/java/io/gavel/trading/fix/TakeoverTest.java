@@ -83,7 +83,7 @@ class TakeoverTest
 
     private SessionDefinition define(final String name)
     {
-        final SessionDefinition defined = new SessionDefinition();
+        final SessionDefinition defined = new SessionDefinition().withVenueTags();
         defined.compId = name + trader.participantId();
         defined.participantId = trader.participantId();
         done(venue.operator().defineFixSession(defined.compId, defined.participantId, defined.toBytes()));
@@ -158,6 +158,22 @@ class TakeoverTest
             leave(broker);
             sell(1);
             broker.logOn(port(1), key + "|141=Y").expect("34=2|11=a|14=3");
+        }
+    }
+
+    @Test
+    void shouldRecogniseAResentOrderThatNamesOnlyAnIsin() throws Exception
+    {
+        done(venue.operator().setOutsideId("AAPL", "US0378331005"));
+        try (Broker broker = new Broker(FixVersion.FIX44, session.compId).logOn(port(0), key))
+        {
+            await().until(() -> !venue.gateway().service().listings().outsideIds().join().isEmpty());
+            broker.send("35=D|11=a|44=99|55=[N/A]|48=US0378331005|22=4").expect("11=a|150=0");
+            leave(broker);
+            broker.store.setNextTargetMsgSeqNum(2);
+
+            broker.logOn(port(1), key).expect("11=a|150=0|97=Y");
+            broker.expectNoMore();
         }
     }
 

@@ -304,7 +304,7 @@ class GatewayGroupsTest
         }
         follow(client, "").next("NOT_SERVED");
         assertEquals("NOT_SERVED", client.v1("GET", "/v1/health", "").text("groupsProblem"));
-        final SessionDefinition session = new SessionDefinition();
+        final SessionDefinition session = new SessionDefinition().withVenueTags();
         session.compId = "OUT";
         session.participantId = leftOut.participantId();
         new SessionRegistry(directory.resolve("fix")).put(session);

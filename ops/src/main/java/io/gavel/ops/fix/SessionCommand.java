@@ -77,6 +77,10 @@ final class SessionCommand extends CommandGroup
             description = "Cancel ALL of the trader's orders when the session is away so long (default: never).")
         private int cancelOnDisconnectSeconds;
 
+        @Option(names = "--venue-tags", negatable = true,
+            description = "Send Gavel's own tags too, which the broker's engine must accept (default: standard tags).")
+        private boolean sendsVenueTags;
+
         @Option(names = "--address", split = ",", paramLabel = "ADDRESS",
             description = "IP addresses or networks, such as 10.1.0.0/16, that may log on (default: all).")
         private List<String> addresses = new ArrayList<>();
@@ -160,6 +164,7 @@ final class SessionCommand extends CommandGroup
             session.heartbeatSeconds = heartbeatSeconds;
             session.resetTime = resetTime;
             session.cancelOnDisconnectSeconds = cancelOnDisconnectSeconds;
+            session.sendsVenueTags = sendsVenueTags;
             session.addresses = addresses;
             session.certificateSha256 = certificate == null ? null : fingerprint();
             return session;
@@ -177,6 +182,7 @@ final class SessionCommand extends CommandGroup
             session.isResetOnDisconnect = old.isResetOnDisconnect;
             session.cancelOnDisconnectSeconds = isNamed.test("--cancel-on-disconnect") ?
                 session.cancelOnDisconnectSeconds : old.cancelOnDisconnectSeconds;
+            session.sendsVenueTags = isNamed.test("--venue-tags") ? session.sendsVenueTags : old.sendsVenueTags;
             session.addresses = isNamed.test("--address") ? session.addresses : old.addresses;
             session.certificateSha256 =
                 isNamed.test("--certificate") ? session.certificateSha256 : old.certificateSha256;
@@ -218,7 +224,7 @@ final class SessionCommand extends CommandGroup
             final ObjectNode document = Output.object();
             final ArrayNode rows = document.putArray("sessions");
             final Table table = new Table("SENDER", "TARGET", "PARTICIPANT", "KIND", "VERSIONS", "LOGON",
-                ">HEARTBEAT", "RESET", ">CANCEL AFTER", "ADDRESSES");
+                ">HEARTBEAT", "RESET", ">CANCEL AFTER", "TAGS", "ADDRESSES");
             for (final SessionDefinition session : sessions)
             {
                 rows.add(FixSessionChanges.document(session).put("participant", names.get(session.participantId)));
@@ -226,6 +232,7 @@ final class SessionCommand extends CommandGroup
                     FixSessionChanges.kind(session), FixSessionChanges.versions(session),
                     FixSessionChanges.logon(session),
                     seconds(session.heartbeatSeconds), session.resetTime, seconds(session.cancelOnDisconnectSeconds),
+                    session.sendsVenueTags ? "venue" : "standard",
                     session.addresses.isEmpty() ? null : String.join(",", session.addresses));
             }
             output.print(document, table.toString());

@@ -150,7 +150,7 @@ class PartiesOnNodesTest
 
     private Broker logOn(final ClientGateway gateway, final Trader trader, final String compId) throws Exception
     {
-        final SessionDefinition session = new SessionDefinition();
+        final SessionDefinition session = new SessionDefinition().withVenueTags();
         session.compId = compId;
         session.participantId = trader.participantId();
         session.isDropCopy = compId.endsWith("COPY");

@@ -48,7 +48,7 @@ abstract class BrokerAtVenue extends TwoTradersOnASandbox
     /** Returns its CompID. */
     String addSession() throws IOException
     {
-        final SessionDefinition session = new SessionDefinition();
+        final SessionDefinition session = new SessionDefinition().withVenueTags();
         session.compId = "BROKER" + trader.participantId();
         session.participantId = trader.participantId();
         new SessionRegistry(directory).put(session);

@@ -53,7 +53,7 @@ final class CheckedClient implements AutoCloseable
 
     static SessionDefinition session(final String compId, final TradedVenue.Trader trader)
     {
-        final SessionDefinition session = new SessionDefinition();
+        final SessionDefinition session = new SessionDefinition().withVenueTags();
         session.compId = compId;
         session.participantId = trader.participantId();
         return session;

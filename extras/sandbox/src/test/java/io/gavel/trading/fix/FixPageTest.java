@@ -34,6 +34,7 @@ class FixPageTest
 
         These messages were captured from the wire. `>` is what the broker sends, `<` what it receives, and `|` stands
         for the byte 1 (SOH). [Sessions](fix.md) and [orders](fix-orders.md) have the rules.
+        The sessions here get [Gavel's own tags](fix-orders.md#user-defined-tags) too.
         """;
     private static final Pattern EXAMPLE = Pattern.compile("(?s)## ([^\n]+)\n\n```text\n(.*?)```");
     private static final String ORDER = "|55=AAPL|54=1|60=now";

@@ -280,7 +280,7 @@ class FuzzedSessionsTest
         {
             this.version = version;
             this.neighbour = neighbour;
-            final SessionDefinition session = new SessionDefinition();
+            final SessionDefinition session = new SessionDefinition().withVenueTags();
             session.compId = compId;
             session.participantId = trader.participantId();
             sessions.put(session);

@@ -4,6 +4,7 @@ import io.gavel.client.RiskLimit;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
+import io.gavel.trading.service.Listings;
 import quickfix.DataDictionary;
 import quickfix.Message;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,8 @@ class RequestFieldsTest extends BrokerAtVenue
     void shouldRefuseEveryOtherFieldByItsName(final FixVersion version)
     {
         final DataDictionary dictionary = version.dictionary();
-        final RequestFields fields = new RequestFields(venue.gateway().service().listings(), new SessionDefinition());
+        final Listings listings = venue.gateway().service().listings();
+        final RequestFields fields = new RequestFields(listings, new SecurityIds(listings), new SessionDefinition());
         int refused = 0;
         for (final String type : RequestFields.HONOURED.keySet())
         {

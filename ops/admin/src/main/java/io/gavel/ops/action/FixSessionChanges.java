@@ -127,6 +127,10 @@ public final class FixSessionChanges
         {
             parts.add("cancels all of the trader's orders after " + session.cancelOnDisconnectSeconds + " s away");
         }
+        if (session.sendsVenueTags)
+        {
+            parts.add("with the venue's own tags");
+        }
         return String.join("; ", parts);
     }
 

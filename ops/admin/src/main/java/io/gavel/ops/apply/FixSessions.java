@@ -136,6 +136,7 @@ final class FixSessions implements Part
         session.isResetOnDisconnect = entry.flag("resetOnDisconnect", now.isResetOnDisconnect);
         session.cancelOnDisconnectSeconds =
             entry.whole("cancelOnDisconnect", 0, SECONDS_MAX, now.cancelOnDisconnectSeconds);
+        session.sendsVenueTags = entry.flag("venueTags", now.sendsVenueTags);
         session.addresses = Objects.requireNonNullElse(entry.texts("addresses"), now.addresses);
         session.certificateSha256 = textOrNone(entry, "certificateSha256", now.certificateSha256);
         session.check();
@@ -152,7 +153,7 @@ final class FixSessions implements Part
     {
         return List.of(session.venueCompId, session.isDropCopy, new TreeSet<>(session.versions),
             session.heartbeatSeconds, Objects.requireNonNullElse(session.resetTime, NONE), session.isResetOnDisconnect,
-            session.cancelOnDisconnectSeconds, session.addresses,
+            session.cancelOnDisconnectSeconds, session.sendsVenueTags, session.addresses,
             Objects.requireNonNullElse(session.certificateSha256, NONE));
     }
 

@@ -20,7 +20,7 @@ enum Section
     FUNDING("funding", "asset", "custodian minimum fee dayLimit approvalAbove destinationWait custodianDayLimit"),
     LIMITS("limits", "type", "participant account symbol value burst asset"),
     FIX_SESSIONS("fixSessions", "compId", "participant venueCompId dropCopy versions heartbeat resetTime " +
-        "resetOnDisconnect cancelOnDisconnect addresses certificateSha256 apiKeyOnly removed");
+        "resetOnDisconnect cancelOnDisconnect venueTags addresses certificateSha256 apiKeyOnly removed");
 
     final String key;
     final List<String> required;

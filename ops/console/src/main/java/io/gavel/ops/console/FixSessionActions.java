@@ -30,11 +30,17 @@ final class FixSessionActions
     private static final Field RESET_TIME = Field.text("resetTime", "Daily reset (UTC)", "as 22:00; empty for never");
     private static final Field CANCEL_AFTER =
         Field.text("cancelOnDisconnect", "Cancel ALL orders after so many seconds away", "empty for never");
+    private static final Field TAGS = Field.choice("tags", "Tags in its reports", (Object[])Tags.values());
     private static final String LOGON = "logon";
 
     private enum Kind
     {
         ORDERS, DROP_COPY
+    }
+
+    private enum Tags
+    {
+        STANDARD, ALSO_THE_VENUES
     }
 
     private enum Logon
@@ -61,7 +67,7 @@ final class FixSessionActions
     private static List<Field> withSettings(final Field... first)
     {
         return Stream.concat(Stream.of(first),
-            Stream.of(KIND, VENUE_COMP_ID, VERSIONS, ADDRESSES, CERTIFICATE, HEARTBEAT, RESET_TIME, CANCEL_AFTER))
+            Stream.of(KIND, VENUE_COMP_ID, VERSIONS, TAGS, ADDRESSES, CERTIFICATE, HEARTBEAT, RESET_TIME, CANCEL_AFTER))
             .toList();
     }
 
@@ -71,6 +77,7 @@ final class FixSessionActions
         return Cell.button("Change", "change-fix-session", COMP_ID.name(), session.compId,
             KIND.name(), session.isDropCopy ? Kind.DROP_COPY : Kind.ORDERS, VENUE_COMP_ID.name(), session.venueCompId,
             VERSIONS.name(), FixSessionChanges.versions(session), ADDRESSES.name(), String.join(",", session.addresses),
+            TAGS.name(), session.sendsVenueTags ? Tags.ALSO_THE_VENUES : Tags.STANDARD,
             CERTIFICATE.name(), session.certificateSha256, HEARTBEAT.name(), orNull(session.heartbeatSeconds),
             RESET_TIME.name(), session.resetTime, CANCEL_AFTER.name(), orNull(session.cancelOnDisconnectSeconds));
     }
@@ -111,6 +118,10 @@ final class FixSessionActions
         session.venueCompId =
             call.has(VENUE_COMP_ID.name()) ? call.text(VENUE_COMP_ID.name()) : new SessionDefinition().venueCompId;
         session.versions = versions(call);
+        if (call.has(TAGS.name()))
+        {
+            session.sendsVenueTags = call.choice(TAGS.name(), Tags.class) == Tags.ALSO_THE_VENUES;
+        }
         session.addresses = call.words(ADDRESSES.name());
         session.certificateSha256 = fingerprint(call);
         session.heartbeatSeconds = seconds(call, HEARTBEAT);

@@ -147,7 +147,7 @@ public final class LocalClientGateway
     /** Gives a trader a session for orders by a file, which a gateway of an earlier release takes too. */
     public void addFixSession(final String compId, final int traderId, final String password)
     {
-        final SessionDefinition session = new SessionDefinition().password(password);
+        final SessionDefinition session = new SessionDefinition().withVenueTags().password(password);
         session.compId = compId;
         session.participantId = traderId;
         new SessionRegistry(fixDirectory()).put(session);
