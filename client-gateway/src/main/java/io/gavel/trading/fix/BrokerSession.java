@@ -25,10 +25,7 @@ import quickfix.field.DefaultApplVerID;
 import quickfix.field.HeartBtInt;
 import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
-import quickfix.field.SecurityID;
 import quickfix.field.SendingTime;
-import quickfix.field.SessionRejectReason;
-import quickfix.field.Symbol;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -50,8 +47,6 @@ final class BrokerSession extends ApplicationAdapter implements Desk
     private static final int RENEWALS_PER_TIMEOUT = 4;
     private static final int HEARTBEAT_SECONDS_MAX = 3_600;
     private static final Set<String> TRADES = Set.of(MsgType.NEW_ORDER_SINGLE, MsgType.ORDER_CANCEL_REPLACE_REQUEST);
-    private static final Set<String> ABOUT_ONE_ORDER = Set.of(MsgType.NEW_ORDER_SINGLE, MsgType.ORDER_CANCEL_REQUEST,
-        MsgType.ORDER_CANCEL_REPLACE_REQUEST, MsgType.ORDER_STATUS_REQUEST);
     // A Reject of these would keep the session from ending or recovering.
     private static final Set<String> NEVER_REJECTED = Set.of(MsgType.LOGOUT, MsgType.REJECT, MsgType.SEQUENCE_RESET);
 
@@ -213,10 +208,6 @@ final class BrokerSession extends ApplicationAdapter implements Desk
     public void fromApp(final Message message, final SessionID id) throws FieldNotFound, UnsupportedMessageType
     {
         final Incoming request = Incoming.of(message);
-        if (lacksInstrument(request))
-        {
-            throw new FieldException(SessionRejectReason.REQUIRED_TAG_MISSING, Symbol.FIELD);
-        }
         switch (request.type())
         {
             case MsgType.NEW_ORDER_SINGLE, MsgType.ORDER_CANCEL_REQUEST, MsgType.ORDER_CANCEL_REPLACE_REQUEST,
@@ -238,20 +229,9 @@ final class BrokerSession extends ApplicationAdapter implements Desk
         }
     }
 
-    /** Before 5.0 the standard requires a Symbol. The gateway's dictionary lets a SecurityID stand for it. */
-    private boolean lacksInstrument(final Incoming request)
-    {
-        final boolean isNamed = request.body().has(Symbol.FIELD) || request.body().has(SecurityID.FIELD);
-        return !isNamed && link.version() != FixVersion.FIX50SP2 && ABOUT_ONE_ORDER.contains(request.type());
-    }
-
     @Override
     public boolean takeOrder(final Incoming order)
     {
-        if (lacksInstrument(order))
-        {
-            return false;
-        }
         if (link.definition().isDropCopy)
         {
             link.send(reports.businessReject(

@@ -6,10 +6,13 @@ import quickfix.InvalidMessage;
 import quickfix.Message;
 import quickfix.MessageUtils;
 import quickfix.ValidationSettings;
+import quickfix.field.MsgType;
 import quickfix.field.NextExpectedMsgSeqNum;
 import quickfix.field.OrderCapacity;
 import quickfix.field.OrderRestrictions;
 import quickfix.field.Password;
+import quickfix.field.SecurityID;
+import quickfix.field.Symbol;
 import quickfix.field.Username;
 
 import java.io.ByteArrayInputStream;
@@ -18,7 +21,9 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -33,6 +38,8 @@ public enum FixVersion
 
     // The tags about parties, to which FIX goes on adding values. A value that the venue does not know is passed over.
     private static final String OPEN_CODE_SETS = "47|447|452|528|529|803|2376";
+    private static final Set<String> ABOUT_ONE_ORDER = Set.of(MsgType.NEW_ORDER_SINGLE, MsgType.ORDER_CANCEL_REQUEST,
+        MsgType.ORDER_CANCEL_REPLACE_REQUEST, MsgType.ORDER_STATUS_REQUEST);
     private static final Map<String, DataDictionary> DICTIONARIES = new ConcurrentHashMap<>();
 
     private final String beginString;
@@ -63,6 +70,13 @@ public enum FixVersion
     public DataDictionary transportDictionary()
     {
         return this == FIX50SP2 ? DICTIONARIES.computeIfAbsent("FIXT11", this::read) : dictionary();
+    }
+
+    /** Before 5.0 the standard requires a Symbol in these requests. Here a SecurityID may stand for it. */
+    boolean lacksInstrument(final String msgType, final IntPredicate hasTag)
+    {
+        final boolean isNamed = hasTag.test(Symbol.FIELD) || hasTag.test(SecurityID.FIELD);
+        return !isNamed && this != FIX50SP2 && ABOUT_ONE_ORDER.contains(msgType);
     }
 
     Message parse(final String text) throws InvalidMessage
@@ -122,7 +136,7 @@ public enum FixVersion
         try (InputStream in = DataDictionary.class.getResourceAsStream("/" + name + ".xml"))
         {
             String xml = withMifidFields(new String(in.readAllBytes(), ISO_8859_1))
-                // A SecurityID may stand for it.
+                // See lacksInstrument.
                 .replace("name=\"Symbol\" required=\"Y\"", "name='Symbol' required='N'");
             for (final UserTags.Tag tag : tags)
             {

@@ -33,6 +33,8 @@ import quickfix.field.NoMDEntries;
 import quickfix.field.ResetSeqNumFlag;
 import quickfix.field.SenderCompID;
 import quickfix.field.SendingTime;
+import quickfix.field.SessionRejectReason;
+import quickfix.field.Symbol;
 import quickfix.field.TargetCompID;
 
 import java.io.IOException;
@@ -433,7 +435,7 @@ final class Link extends ApplicationAdapter
             session.isLoggedOn() && !session.isLogoutSent();
         final Incoming order = mayPassEngine ?
             plainOrders.read(text, store.getNextTargetMsgSeqNum(), SystemTime.currentTimeMillis()) : null;
-        if (order == null || !desk.takeOrder(order))
+        if (order == null || version.lacksInstrument(order.type(), order.body()::has) || !desk.takeOrder(order))
         {
             return false;
         }
@@ -537,6 +539,10 @@ final class Link extends ApplicationAdapter
     public void fromApp(final Message message, final SessionID id)
         throws FieldNotFound, IncorrectDataFormat, IncorrectTagValue, UnsupportedMessageType
     {
+        if (version.lacksInstrument(message.getHeader().getString(MsgType.FIELD), message::isSetField))
+        {
+            throw new FieldException(SessionRejectReason.REQUIRED_TAG_MISSING, Symbol.FIELD);
+        }
         counts.received.increment();
         application.fromApp(message, id);
         // The engine has found the session in order. It must hear from the broker again before it thinks him silent.
