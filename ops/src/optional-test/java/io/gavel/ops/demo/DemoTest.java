@@ -293,7 +293,7 @@ class DemoTest
         {
             assertFix(0, "150 ExecType +0  NEW", "order AAPL buy 100 300.00 --id first --field 59=1");
             assertFix(0, "150 ExecType +4  CANCELED", "cancel AAPL buy first");
-            assertFix(1, "20002 RejectReason.*rejected: ", "cancel AAPL buy first");
+            assertFix(1, "102 CxlRejReason.*rejected: ", "cancel AAPL buy first");
             assertFix(0, "35=W", "book AAPL --raw --fix-version FIX42");
             assertFix(0, "\"name\":\"MinPriceIncrement\"", "send 35=x|320=list|559=4 --fix-version FIX50SP2 --json");
 
