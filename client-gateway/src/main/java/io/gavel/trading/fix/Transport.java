@@ -124,8 +124,8 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
         for (int start = received.indexOf(BEGIN, position); start >= 0;
             start = received.indexOf(BEGIN, Math.max(position, start + 1)))
         {
-            final int lengthAt = received.indexOf(Fields.SOH, start) + LENGTH_TAG.length();
-            final int lengthEnd = received.indexOf(Fields.SOH, lengthAt);
+            final int lengthAt = endOfShortField(start) + LENGTH_TAG.length();
+            final int lengthEnd = endOfShortField(lengthAt);
             if (!isHeader(start, lengthAt, lengthEnd))
             {
                 continue;
@@ -156,6 +156,13 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
             position = bodyEnd + 1;
         }
         return null;
+    }
+
+    /** -1 where it does not end soon. A search to the end, from each of many beginnings, would hold up all sessions. */
+    private int endOfShortField(final int from)
+    {
+        final int to = Math.min(received.length(), from + LENGTH_DIGITS_MAX + 1);
+        return from < to ? received.indexOf(Fields.SOH, from, to) : -1;
     }
 
     /** Whether a whole BeginString and BodyLength stand there. */
