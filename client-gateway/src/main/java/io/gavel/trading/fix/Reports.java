@@ -355,13 +355,14 @@ final class Reports
         report.set(CumQty.FIELD, last.cumQty());
         final BigDecimal averagePrice = order.averagePrice();
         report.set(AvgPx.FIELD, averagePrice == null || averagePrice.signum() == 0 ? BigDecimal.ZERO : averagePrice);
-        if (!order.isCostKnown())
-        {
-            report.set(Text.FIELD, "AvgPx is not known: earlier fills are not kept");
-        }
         if (last.cancelReason() != CancelReason.NONE && last.cancelReason() != CancelReason.NULL_VAL)
         {
             report.set(sendsVenueTags ? UserTags.CANCEL_REASON : Text.FIELD, last.cancelReason().name());
+        }
+        // This goes before a cancel's reason, as an AvgPx of 0 would mislead without it.
+        if (!order.isCostKnown())
+        {
+            report.set(Text.FIELD, "AvgPx is not known: earlier fills are not kept");
         }
         if (last.isRejected())
         {
