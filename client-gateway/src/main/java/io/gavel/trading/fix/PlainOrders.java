@@ -170,20 +170,21 @@ final class PlainOrders
             {
                 tag = 10 * tag + text.charAt(at) - '0';
             }
-            final Rule rule = tag < kind.rules.length && text.charAt(at++) == '=' ? kind.rules[tag] : null;
+            final boolean isTag = tag < kind.rules.length && text.charAt(at) == '=';
+            final Rule rule = isTag ? kind.rules[tag] : null;
             if (rule == null || rule.isOfHeader && body.size() > 0)
             {
                 return null;
             }
             final Fields section = rule.isOfHeader ? header : body;
-            final String value = value(text, at, tag, rule);
+            final String value = value(text, at + 1, tag, rule);
             if (value == null || section.has(tag))
             {
                 return null;
             }
             section.add(tag, value);
             required += rule.isRequired ? 1 : 0;
-            at += value.length() + 1;
+            at += "=".length() + value.length() + 1;
         }
         return required == kind.requiredCount ? new Incoming(text, kind.type, header, body) : null;
     }
