@@ -224,13 +224,24 @@ final class Connections implements AutoCloseable
             setMaxDuration(times.reuseMs());
         }
 
+        /** The call that asked for it may have taken another connection meanwhile. */
+        @Override
+        protected void onCreated(final Connection connection)
+        {
+            closeWhenIdle(connection, IDLE_FACTOR_AMONG_SEVERAL);
+        }
+
         @Override
         public boolean release(final Connection connection)
         {
             // A server that has another one open serves several at a time.
-            ((AbstractConnection)connection).getEndPoint()
-                .setIdleTimeout((long)times.idleMs() * (getConnectionCount() > 1 ? IDLE_FACTOR_AMONG_SEVERAL : 1));
+            closeWhenIdle(connection, getConnectionCount() > 1 ? IDLE_FACTOR_AMONG_SEVERAL : 1);
             return super.release(connection);
+        }
+
+        private void closeWhenIdle(final Connection connection, final int factor)
+        {
+            ((AbstractConnection)connection).getEndPoint().setIdleTimeout((long)times.idleMs() * factor);
         }
     }
 

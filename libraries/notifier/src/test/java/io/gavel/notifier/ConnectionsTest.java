@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
@@ -126,6 +127,34 @@ class ConnectionsTest
         answer(socket, answer);
         assertEquals(status, call.join());
         return socket;
+    }
+
+    @Test
+    void shouldSoonCloseAConnectionThatNoCallHasUsed() throws IOException
+    {
+        final Semaphore names = new Semaphore(1);
+        connections.close();
+        connections = new Connections((host, port) ->
+        {
+            names.acquireUninterruptibly();
+            return (InetSocketAddress)server.getLocalSocketAddress();
+        }, new Times(NEVER_MS, 200, NEVER_MS, NEVER_MS), new Connections.Options(null, null, false));
+        final CompletableFuture<Integer> first = send("a.example");
+        try (Socket used = accept())
+        {
+            final CompletableFuture<Integer> second = send("a.example");
+            await().until(names::hasQueuedThreads);
+            answer(used, DONE);
+            answer(used, DONE);
+            assertEquals(List.of(204, 204), List.of(first.join(), second.join()));
+        }
+
+        names.release();
+
+        try (Socket spare = accept())
+        {
+            assertEquals(-1, spare.getInputStream().read());
+        }
     }
 
     @Test
