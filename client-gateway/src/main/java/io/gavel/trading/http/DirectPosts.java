@@ -10,7 +10,6 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
-import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
 
 import java.io.IOException;
@@ -83,7 +82,7 @@ final class DirectPosts extends Handler.Wrapper
         {
             final InetAddress from = requests.address(request);
             limits.request(ClientLimits.client(from));
-            final byte[] body = BufferUtil.toArray(Content.Source.asByteBuffer(request));
+            final byte[] body = Content.Source.asInputStream(request).readNBytes((int)request.getLength());
             return route.apply(new Post(request.getHttpURI().getPath(), request.getHeaders()::get, from, body));
         }
         catch (final IOException e)
