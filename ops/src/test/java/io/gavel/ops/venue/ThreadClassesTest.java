@@ -58,7 +58,7 @@ class ThreadClassesTest
                 threads(up, "node0.properties", "rtprio").filter(line -> !line.startsWith("-")).toList(), up.logged()));
             final int raisedNice = Math.max(-20, Linux.nice(0) - 5);
             await().atMost(PATIENCE).untilAsserted(() -> assertEquals(
-                Stream.of("/", "fix", "gavel-client", "http", "sdk-relay", "updates")
+                Stream.of("/", "C1 CompilerThre", "fix", "gavel-client", "http", "java", "sdk-relay", "updates")
                 .map(name -> raisedNice + " " + name).toList(), threads(up, "client-gateway.arguments", "ni")
                 .filter(line -> line.startsWith(raisedNice + " ")).toList(), up.logged()));
             final String collector = Math.max(-20, Linux.nice(0) - 20) + " VM Thread";
