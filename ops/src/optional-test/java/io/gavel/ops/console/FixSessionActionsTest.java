@@ -52,10 +52,12 @@ class FixSessionActionsTest
             assertEquals(List.of("ACME|" + trader + "|drop copy|FIX44|password or key|10.1.0.0/16, 10.2.0.1"), added);
 
             final Map<String, String> change = presetOfChange(olga);
-            change.putAll(Map.of("logon", "AS_BEFORE", "heartbeat", "30"));
+            assertEquals("STANDARD", change.get("tags"));
+            change.putAll(Map.of("logon", "AS_BEFORE", "heartbeat", "30", "tags", "ALSO_THE_VENUES"));
             assertTrue(olga.carryOut("change-fix-session", change, "member").path("shownOnce").isEmpty());
             assertEquals(added, olga.rows("participants?participant=" + trader, PANEL, 0, 1, 2, 3, 4, 5));
             assertEquals("30", presetOfChange(olga).get("heartbeat"));
+            assertEquals("ALSO_THE_VENUES", presetOfChange(olga).get("tags"));
             assertEquals(List.of(), new Visitor(rig.console).logOn("rita").rows(ALL, PANEL, 0));
 
             olga.carryOut("remove-fix-session", Map.of("compId", "ACME"), "member");

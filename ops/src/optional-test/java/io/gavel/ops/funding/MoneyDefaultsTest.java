@@ -134,6 +134,13 @@ class MoneyDefaultsTest extends FundingFixture
         done(session + " --drop-copy --address 10.1.0.0/16");
         says(session + " --replace --heartbeat 7 --json", "10.1.0.0/16");
         says("fix session list", "drop copy");
+
+        says("fix session list", " standard 10.1.0.0/16");
+        done(session + " --replace --venue-tags");
+        done(session + " --replace --heartbeat 8");
+        says("fix session list", " venue 10.1.0.0/16");
+        done(session + " --replace --no-venue-tags");
+        says("fix session list", " standard 10.1.0.0/16");
     }
 
     @Test

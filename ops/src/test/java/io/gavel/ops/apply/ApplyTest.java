@@ -69,7 +69,8 @@ class ApplyTest
           - {participant: null, type: CL_ORD_ID_WINDOW, value: 1000}
           - {account: null, type: RESTRICTED, symbol: ON}
         fixSessions:
-          - {compId: NULL, participant: null, versions: FIX44, resetTime: 22:00, addresses: [10.1.0.0/16]}
+          - {compId: NULL, participant: null, versions: FIX44, resetTime: 22:00, addresses: [10.1.0.0/16],
+             venueTags: yes}
         """;
 
     @TempDir
@@ -116,7 +117,8 @@ class ApplyTest
             "{symbol: '0700', base: '0700', quote: USD, tick: 0.01, lot: 100",
             "{name: copy, role: DROP_COPY_READER, of: 'null', disabled: false}", "{name: null/2, status: SUSPENDED}",
             "{class: 2, maker: 0.10, taker: 2.00", "symbol: 'NO', value: 1000.5000}", "preOpen: '08:30'",
-            "halfDays: {'2031-12-24': '13:00'}", "dayRoll: '17:00 America/New_York'", "versions: [FIX44]"))
+            "halfDays: {'2031-12-24': '13:00'}", "dayRoll: '17:00 America/New_York'", "versions: [FIX44]",
+            "venueTags: true"))
         {
             assertTrue(exported.contains(expected), expected + " in\n" + exported);
         }
