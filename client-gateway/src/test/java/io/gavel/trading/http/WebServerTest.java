@@ -39,6 +39,7 @@ import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -291,6 +292,20 @@ class WebServerTest
         assertHas("\"status\":400", answer(post + "Transfer-Encoding: chunked\r\n\r\nzz\r\n"));
         assertHas("\"status\":413", answer(post + "Content-Length: 9999999999\r\n\r\n" + "x".repeat(17_000)));
         assertHas("\"status\":413", answer(post + "Transfer-Encoding: chunked\r\n\r\nfffff\r\n" + "x".repeat(17_000)));
+    }
+
+    @Test
+    void shouldRefuseADirectPostWhoseBodyBreaksOff() throws IOException
+    {
+        start();
+        try (Socket socket = new Socket("127.0.0.1", URI.create(server.url()).getPort()))
+        {
+            socket.getOutputStream().write(
+                "POST /direct HTTP/1.1\r\nHost: h\r\nContent-Length: 80\r\n\r\n{}".getBytes(US_ASCII));
+            socket.shutdownOutput();
+
+            assertHas("HTTP/1.1 400", new String(socket.getInputStream().readAllBytes(), US_ASCII));
+        }
     }
 
     @Test
